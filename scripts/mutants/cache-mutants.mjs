@@ -83,7 +83,7 @@ export const cacheMutants = [
   ),
   ...mutantsOf(
     `${coordination}/maps/member/serve-keys.ts`,
-    [['H125 a member with authorize tracks keys', 'clients.isRestricted === false ?', 'true ?', 'authorize']],
+    [['H125 a member with authorize tracks keys', 'isRestricted ? undefined :', 'false ? undefined :']],
     real,
   ),
   ...mutantsOf(

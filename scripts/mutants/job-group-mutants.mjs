@@ -45,12 +45,6 @@ export const jobGroupMutants = [
     ' && this.#byGroup.get(run[4]) === run',
     '',
   ]),
-  ...of('coordination/state/entries/map-batch', cluster, [
-    'a plan passes an older member',
-    ' || operations.some(storesGroupedJob)',
-    ' || (operations.some(storesGroupedJob) && false)',
-    'member of 0.6',
-  ]),
   ...of(
     'coordination/state/combined/handler-jobs',
     ['paxakos', 'handler-jobs'],

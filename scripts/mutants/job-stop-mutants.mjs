@@ -175,7 +175,7 @@ export const jobStopMutants = [
     'if (current) return current.catch(fail);',
     'no tick of the pause',
   ]),
-  ...of('coordination/src/recipe/member-clocks', 'job-pauses', [
+  ...of('coordination/src/shared/member-clocks', 'job-pauses', [
     'H111 a member answers with an earlier reading of the time',
     'freshReads(() => this.#read())',
     '((last?: Promise<ClusterTime>) => () => (last ??= this.#read().finally(() => (last = undefined))))(void freshReads)',

@@ -152,17 +152,6 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${maps}/watches/map-watch.ts`,
-    [
-      [
-        'P12 a watch begins after its call',
-        "else this.#follow(after ?? (onReset === undefined ? 'current' : 'latest'));",
-        "else store.clock.after(5, () => this.#follow(after ?? (onReset === undefined ? 'current' : 'latest')));",
-      ],
-    ],
-    watches,
-  ),
-  ...mutantsOf(
     `${state}/table/map-table.ts`,
     [
       [
@@ -223,36 +212,71 @@ const ofWatches = [
   ),
 ];
 
+const dates = ['coordination', 'expiry-dates'];
+
 const ofExpiry = [
   ...mutantsOf(
+    `${maps}/expiry/expiry-barrier.ts`,
+    [
+      [
+        'H24 the first read after a downtime sees an expired key',
+        '    return this.#admits(table);',
+        '    return true;',
+      ],
+      ['H24 the first change after a downtime sees an expired key', 'if (isBehind) return', 'if (false) return'],
+      ['H24 a key gets its deadline from the slowest clock', 'this.#time.now()?.ceiling', 'this.#time.now()?.reached'],
+    ],
+    dates,
+  ),
+  ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [['H24 a key expires early', 'this.#due.take(time, ', 'this.#due.take(time + 500, ']],
+    [['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling']],
+    dates,
+  ),
+  ...mutantsOf(
+    `${maps}/expiry/expiry-time.ts`,
+    [['H41 dates are written although a member is too old', 'this.#format.readByAll >= datesVersion', 'true']],
+    dates,
+  ),
+  ...mutantsOf(
+    `${maps}/remote/remote-map-store.ts`,
+    [['H19 the watch of a client begins with old values', '        isLinearizable: true,\n', '']],
+    dates,
+  ),
+  ...mutantsOf(
+    `${maps}/calls/delete-prefix.ts`,
+    [
+      [
+        'P12 the deletion of a prefix chases a flood of new keys',
+        'before, reverse: true }',
+        'before, reverse: false }',
+      ],
+    ],
+    ['coordination', 'map-ranges'],
+  ),
+  ...mutantsOf(
+    'packages/stores/src/clock-offset.ts',
+    [['H24 a store trusts its own clock', 'if (time === undefined) return;', 'if (time !== null) return;']],
+    ['stores', 'wrong-clocks'],
+  ),
+  ...mutantsOf(
+    `${maps}/expiry/key-expirer.ts`,
+    [['H24 a key expires early', 'this.#due.take(now - lateMs, ', 'this.#due.take(now - lateMs + 500, ']],
     ['coordination', 'campaigns/expiry'],
   ),
   ...mutantsOf(
-    `${maps}/expiry/majority-clock.ts`,
-    [
-      [
-        'H64 time without a majority counts',
-        'Math.min(this.#host.clock.now() - this.#confirmedAt, this.#runsForMs)',
-        'this.#host.clock.now() - this.#confirmedAt',
-      ],
-    ],
-    expiry,
-  ),
-  ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
     [
-      ['H25 a restart resets the time to live', 'take(time, timeInLog,', 'take(time, 0,'],
-      ['P14 idle maps append ticks', '(this.#observe()?.lifetimes.size ?? 0) === 0 || ', '!this.#observe() || '],
+      ['H25 a restart resets the time to live', 'this.#logClockOf(table, now) - lateMs, countMax', '0, countMax'],
+      ['P14 idle maps append ticks', 'table.lifetimes.size === 0 || ', ''],
     ],
     expiry,
   ),
   ...mutantsOf(
     `${state}/items/key-lifetimes.ts`,
     [
-      ['H24 a key gets the time before its change', 'page.setDeadlines(to, ', 'page.setDeadlines(from, '],
-      ['H12 two ticks for one period both count', 'from !== this.elapsedMs || ', ''],
+      ['H24 a key gets the time before its change', 'this.#setDeadlines(to, ', 'this.#setDeadlines(from, '],
+      ['H12 two ticks for one period both count', 'undefined || from !== this.elapsedMs || ', 'undefined || '],
     ],
     table,
   ),

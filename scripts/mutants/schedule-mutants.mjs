@@ -4,7 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, tests, ...changes) =>
   mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
 const clocks = (tests, change) =>
-  mutantsOf('packages/coordination/src/recipe/member-clocks.ts', [change], ['schedules', `campaigns/${tests}`]);
+  mutantsOf('packages/coordination/src/shared/member-clocks.ts', [change], ['schedules', `campaigns/${tests}`]);
 /** Only the simulation searches for these. */
 const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file}.ts`, changes);
 
@@ -125,11 +125,6 @@ export const scheduleMutants = [
     ['H9 a restored schedule repeats the ticks of the lost cluster', '...record, ...doubtful,', '...record,'],
     ['P12 a new expression has ticks in the past', 'Math.max(settled.cursor, time.reached)', 'settled.cursor'],
   ),
-  ...clocks('schedule-operations', [
-    'H41 a schedule appends entries that a member may not know',
-    ' || this.refusal() !== undefined',
-    '',
-  ]),
   ...simulated(
     'record/tick-transitions',
     ['H51 a paused schedule runs its ticks', 'spans: [pauseSpan, ...record.spans], ', ''],

@@ -9,7 +9,6 @@ export { enclosingRuns } from './maps/transactions/with-jobs.ts';
 export { RecordSender } from './recipe/record-sender.ts';
 export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { freshReads } from './shared/fresh-reads.ts';
-export { refuseInTransaction } from './shared/running-transaction.ts';
 export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
 export { currentMaps, type MapContent, mapsIn, type StoredKey } from './state/combined/map-content.ts';
 export { jobsMap, runsVersion } from './state/entries/map-entry.ts';

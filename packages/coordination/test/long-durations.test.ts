@@ -33,11 +33,11 @@ for (const kind of ['member', 'client'])
     node.on('trouble', note);
     client.on('trouble', note);
     const { stock } = (kind === 'member' ? node : client).maps;
-    for (const ttlMs of [60 * yearMs, Date.UTC(2027, 0), Date.UTC(2027, 1)])
-      await cluster.clock.run(stock.set('k', 1, { ttlMs }));
-    t.deepEqual(reasons, [
-      'set.ttlMs is 1798761600000 in map stock, which counts as 57 years, and not as the date 2027-01-01T00:00:00.000Z: for that date, subtract Date.now()',
-    ]);
+    for (const ttlMs of [60 * yearMs, 1_800_000_000]) await cluster.clock.run(stock.set('k', 1, { ttlMs }));
+    t.deepEqual(reasons, []);
+    await t.throwsAsync(stock.set('k', 1, { ttlMs: Date.UTC(2027, 0) }), {
+      message: /57 years, and not as the date 2027-01-01T/,
+    });
     await t.throwsAsync(stock.set('k', 1, { ttlMs: '6M' as never }), {
       message: /6 minutes are 360000, and 6 months about 15552000000$/,
     });

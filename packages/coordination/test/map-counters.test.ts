@@ -128,7 +128,7 @@ for (const [end, waitMsMax] of [
     let runs = 0;
     const losing = follower.transaction(({ stock }) => {
       runs += 1;
-      if (runs < 3) void leader.stock.increment('k');
+      if (runs < 3) queueMicrotask(() => void leader.stock.increment('k'));
       else if (end === 'throws') throw new Error('sold out');
       else network.partition(['b']);
       stock.set('k', stock.get('k') ?? 0);

@@ -1,29 +1,7 @@
-// Goal: a time to live counts only the time with a majority, survives restarts, and never ends early.
+// Goal: while the maps have no dates, as on nodes without a wall clock, a time to live survives restarts, and never ends early.
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import { ClientCluster, collect, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
-
-for (const [user, mapsOf] of Object.entries(mapUsers))
-  for (const paused of [['a', 'b'], ...(user === 'client' ? [['b', 'c']] : [])])
-    test(`ttlMs: a key that a ${user} refreshes outlasts a pause of ${paused.join(' and ')}, and then expires in time`, async (t) => {
-      const cluster = await startedCluster();
-      const { clock } = cluster;
-      const { stock } = await mapsOf(cluster);
-      const { items } = collect(cluster.node('a').maps.stock.watch());
-      await clock.run(stock.set('dead', 0, { ttlMs: 6_000 }));
-      for (let step = 0; step < 10; step += 1) {
-        void stock.set('live', step, { ttlMs: 6_000 });
-        await clock.pass(1_900);
-        if (step === 0) for (const id of paused) cluster.pause(id);
-        if (step === 4) for (const id of paused) cluster.resume(id);
-        if (step === 5) t.false(items.some(({ value }) => value === undefined));
-        await clock.pass(100);
-      }
-      t.deepEqual(
-        items.filter(({ value }) => value === undefined).map(({ key }) => key),
-        ['dead'],
-      );
-    });
+import { ClientCluster, entryTypesAt, startedCluster } from './client-cluster.ts';
 
 /** Starts members that keep their disks. `restart` resolves once the member runs again. */
 async function durableCluster() {
@@ -83,16 +61,14 @@ test('ttlMs: a restart of all members keeps the time that has elapsed, and adds 
 });
 
 test('ttlMs: the log records time only while such keys exist', async (t) => {
-  for (const [options, expected] of [[{}, ['map/batch', 'map/tick', 'map/expire']]] as const) {
-    const cluster = await startedCluster(7, options);
-    const { clock } = cluster;
-    const types = entryTypesAt(cluster, 'a');
-    await clock.run(cluster.node('a').maps.stock.set('k', 1, { ttlMs: 3_000 }));
-    await clock.pass(3_500);
-    t.deepEqual([...new Set(types)], [...expected]);
-    t.true(types.length <= 5);
-    const { round } = cluster.node('a');
-    await clock.pass(5_000);
-    t.is(cluster.node('a').round, round);
-  }
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const types = entryTypesAt(cluster, 'a');
+  await clock.run(cluster.node('a').maps.stock.set('k', 1, { ttlMs: 3_000 }));
+  await clock.pass(3_500);
+  t.deepEqual([...new Set(types)], ['map/batch', 'map/tick', 'map/expire']);
+  t.true(types.length <= 5);
+  const { round } = cluster.node('a');
+  await clock.pass(5_000);
+  t.is(cluster.node('a').round, round);
 });

@@ -50,15 +50,12 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
   });
 }
 
-test('delete: a prefix with many keys keeps those that later calls set, and admits that an abort came too late', async (t) => {
+test('delete: a prefix with many keys admits that an abort came too late', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { stock } = cluster.node('a').maps;
   const fill = (): Promise<unknown> =>
     clock.run(Promise.all(Array.from({ length: 1_025 }, (_, at) => stock.set(`p${at}`, 0))));
-  await fill();
-  t.like(await clock.run(Promise.all([stock.delete({ prefix: 'p' }), stock.set('p0', 1)])), [1_025]);
-  t.is(keysOf(await clock.run(stock.entries())), 'p0');
   await fill();
   const abort = new AbortController();
   const deleting = stock.delete({ prefix: 'p' }, { signal: abort.signal });
@@ -122,3 +119,36 @@ test('transaction: a range works before the member has declared its formats to t
     t.is(await cluster.clock.run(maps.transaction(({ stock }) => stock.entries({ prefix: 'k' }).length)), 1);
   }
 });
+
+const floods: Record<string, (at: number) => string> = {
+  ascending: (at) => `c/m${1_000_000 + at}`,
+  descending: (at) => `c/m${9_000_000 - at}`,
+};
+
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  for (const [order, keyOf, options] of [
+    ...Object.entries(floods).map(([order, keyOf]) => [`${order} keys flood it`, keyOf, {}] as const),
+    ['a member reads only format 9', undefined, { formatVersionMax: 9 }] as const,
+  ])
+    test(`delete: a prefix on a ${user} leaves no old count, and ends, while users count on and ${order}`, async (t) => {
+      const cluster = await startedCluster(7, options);
+      const { clock } = cluster;
+      const { stock } = await mapsOf(cluster);
+      const others = cluster.node('a').maps.stock;
+      const keys = Array.from({ length: 4_000 }, (_, at) => `c/${at % 2 === 0 ? 'a' : 'z'}${at}`);
+      await clock.run(Promise.all(keys.map((key) => others.set(key, 1_000))));
+      const busy = keys.filter((_, at) => at % 81 === 0);
+      let isOver = false;
+      const deleting = stock.delete({ prefix: 'c/' }).finally(() => (isOver = true));
+      for (let turn = 0; !isOver && turn < 40; turn += 1) {
+        for (const key of busy) void others.increment(key);
+        for (let at = 0; keyOf !== undefined && at < 600; at += 1) void others.set(keyOf(turn * 600 + at), 0);
+        await clock.pass(10);
+      }
+      t.true(isOver);
+      t.true((await deleting) >= keys.length);
+      t.deepEqual(
+        (await clock.run(stock.getMany(busy))).filter((item) => item && item.value >= 1_000),
+        [],
+      );
+    });

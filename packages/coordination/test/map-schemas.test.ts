@@ -257,18 +257,19 @@ test('H118: a schema that has thrown once still gives its defaults to a transact
   t.regex(warnings.join('\n'), /^the schema of map config has thrown or rejected for a stored value.*$/);
 });
 
-test('H118: a default that is the present time is left out, although two quick calls give the same one', async (t) => {
+test('H118: a default that follows the clock is left out, although two quick calls give the same one', async (t) => {
   const { read, store, warnings } = await setUp(
     'client',
     z.object({
       ms: z.number().default(() => Date.now()),
       seconds: z.number().default(() => Math.floor(Date.now() / 1_000)),
       text: z.string().default(() => new Date().toUTCString()),
+      tomorrow: z.number().default(() => Date.now() + 86_400_000),
       since: z.string().default('2020-01-01T00:00:00Z'),
     }),
   );
   await store({});
-  t.deepEqual([await read(), warnings.length], [{ since: '2020-01-01T00:00:00Z' }, 3]);
+  t.deepEqual([await read(), warnings.length], [{ since: '2020-01-01T00:00:00Z' }, 4]);
 });
 
 test('H118: a read skips an asynchronous check of Zod once it knows of it', async (t) => {

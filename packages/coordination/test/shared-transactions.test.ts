@@ -144,7 +144,7 @@ test('transaction: one that always loses costs its neighbours no attempt, and de
   const ends: unknown[] = [];
   const losing: Body = (view) => {
     view.stock.get('busy');
-    void maps.stock.increment('busy');
+    void Promise.resolve().then(() => maps.stock.increment('busy'));
     addOne(view);
   };
   const unrelated: Body = ({ stock }) => stock.set('other', stock.get('other') ?? 0);

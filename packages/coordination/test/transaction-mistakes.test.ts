@@ -41,8 +41,8 @@ for (const who of ['member', 'client']) {
     if (who === 'client') t.throws(() => kept.get('unfetched'), { message: /has returned/ });
   });
 
-  test(`H117: on a ${who}, each call that bypasses its transaction warns once, and still works`, async (t) => {
-    const { clock, user, maps, warnings, keys } = await setUp(who);
+  test(`H117: on a ${who}, each call that bypasses its transaction throws, and has no effect`, async (t) => {
+    const { clock, user, maps, keys } = await setUp(who);
     const calls: Record<string, () => Promise<unknown>> = {
       'maps.stock.increment': () => maps.stock.increment('sales'),
       'maps.config.set': () => maps.config.set('outside', 1),
@@ -51,21 +51,22 @@ for (const who of ['member', 'client']) {
       'maps.config.entries': () => maps.config.entries(),
       'maps.transaction': () => maps.transaction(() => {}),
       'locks.using': () => user.locks.using('x', () => {}),
+      'locks.take': () => user.locks.take('y'),
+      'locks.revoke': () => user.locks.revoke('z'),
+      'maps.setLimits': () => maps.setLimits({ keysMax: 100_000 }),
+      'presence.join': () => user.presence.join('x'),
       'elections.run': () => user.elections.run('x', () => {}),
     };
-    const made: Promise<unknown>[] = [];
-    const bypass = () => maps.transaction(() => void made.push(...Object.values(calls).map((call) => call())));
+    for (const [option, call] of Object.entries(calls)) {
+      const bypassing = maps.transaction(({ config }) => {
+        config.set('inside', 1);
+        void call();
+      });
+      t.like(await clock.failure(bypassing), { code: 'PAXAKOS_INVALID', option });
+    }
+    await clock.pass(100);
+    t.deepEqual([await keys(), await clock.run(maps.stock.get('sales'))], [[], undefined]);
     await clock.run(Promise.all(Object.values(calls).map((call) => call())));
-    t.deepEqual(warnings, []);
-    await clock.run(
-      bypass()
-        .then(bypass)
-        .then(() => Promise.all(made)),
-    );
-    t.deepEqual(
-      warnings.map((each) => each.split('() was called in the function of a transaction')[0]),
-      Object.keys(calls),
-    );
     t.deepEqual(await keys(), ['outside']);
   });
 

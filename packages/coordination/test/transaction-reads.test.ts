@@ -195,7 +195,7 @@ test('authorize: if it hangs for a transaction that waits for its turn, the othe
     let hasLost = false;
     return maps.transaction(({ stock }) => {
       const value = stock.get(key);
-      if (value !== undefined && !hasLost) void own.stock.increment(key);
+      if (value !== undefined && !hasLost) queueMicrotask(() => void own.stock.increment(key));
       hasLost ||= value !== undefined;
       stock.set('result', 1);
       return value;

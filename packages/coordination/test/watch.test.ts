@@ -35,6 +35,7 @@ test('watch: yields the changes in a snapshot as soon as it is installed', async
   await clock.run(a.maps.config.set('limit', 1));
   await cluster.level();
   const reader = new ChangeReader(c.maps.config.watch('limit'));
+  await clock.until(() => reader.changes.length === 1);
   network.partition(['a', 'b'], ['c']);
   await clock.run(a.maps.config.set('limit', 2));
   await clock.run(a.maps.config.set('limit', 3));

@@ -1,11 +1,11 @@
 import {
   checkedSignal,
   endOfCall,
+  outsideTransactions,
   Probe,
   type ProbeReading,
   type RecipeContext,
   type SignalOptions,
-  warnInTransaction,
 } from '@paxakos/coordination';
 import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
@@ -63,6 +63,22 @@ const stillRun = (name: string): InvalidError =>
     'a process still runs this schedule, and would create it again. Call pause() to stop its ticks, or end its run() in all processes first',
   );
 
+const callsOutsideTransactions = [
+  'run',
+  'history',
+  'trigger',
+  'pause',
+  'resume',
+  'remove',
+  'plan',
+  'cancel',
+  'retry',
+  'runNow',
+  'job',
+  'pauseKind',
+  'resumeKind',
+] as const;
+
 /** The schedules of a member or a client. */
 export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewSource {
   readonly #parts: RecipeContext & LoopParts;
@@ -115,7 +131,8 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
       if (this.#kindMetrics !== undefined) this.#kindMetrics.countRuns(label, 1);
       else RecordSender.of(parts.link).add('counter', 'job_kind_runs_total', 1, label);
     };
-    return Object.assign(this, jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }));
+    const calls = Object.assign(this, jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }));
+    return outsideTransactions('schedules', calls, callsOutsideTransactions);
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {
@@ -135,7 +152,6 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
     job: ScheduledJob,
     options: ScheduleOptions = {},
   ): Promise<void> {
-    warnInTransaction('schedules', 'run');
     const schedule = checkedSchedule(name, expression, job, options);
     if (this.#parts.stopping.aborted || schedule.signal?.aborted) return;
     const former = this.#loops.get(name);
@@ -249,7 +265,6 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
   }
 
   async remove(name: string, options: SignalOptions = {}): Promise<boolean> {
-    warnInTransaction('schedules', 'remove');
     checkName('remove', name);
     const signal = checkedSignal('remove', options);
     const { id, locks, random, store } = this.#parts;
@@ -303,7 +318,6 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
    * waits until the schedule is stored.
    */
   async #begin(call: string, name: string, options: SignalOptions): Promise<AbortSignal | undefined> {
-    warnInTransaction('schedules', call);
     checkName(call, name);
     const signal = checkedSignal(call, options);
     await this.#registered([this.#loops.get(name)], signal);

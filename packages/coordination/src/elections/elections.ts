@@ -13,11 +13,11 @@ import {
   type Lock,
   type LockHolder,
   type Locks,
+  outsideTransactions,
   type Recipe,
   type RecipeContext,
   reservedNames,
   type SignalOptions,
-  warnInTransaction,
   watchHolder,
 } from '../recipe/index.ts';
 
@@ -144,10 +144,10 @@ class LockElections implements Elections {
 
   constructor(parts: RecipeContext) {
     this.#parts = parts;
+    outsideTransactions<Elections>('elections', this, ['run']);
   }
 
   async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
-    warnInTransaction('elections', 'run');
     const signal = checkedSignal('run', options, ['value', 'graceMs', 'reentrant', 'holdMsMax', 'durationMs', 'label']);
     const { signal: _, graceMs = jobGraceMs, reentrant = false, ...others } = options;
     checkReentrant('run', reentrant);

@@ -2,7 +2,7 @@ import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contract
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
 import type { RevokeEntry } from '@paxakos/leaser';
 import type { ClusterLink } from '@paxakos/link';
-import { warnInTransaction } from '../shared/running-transaction.ts';
+import { outsideTransactions } from '../shared/running-transaction.ts';
 import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
 import type { LockPage } from './lock-page.ts';
@@ -22,6 +22,7 @@ export class ClusterLocks extends LeaseLocks implements Locks {
     super(parts);
     this.#link = parts.link;
     this.#append = append;
+    outsideTransactions<Locks>('locks', this, ['using', 'take', 'revoke']);
   }
 
   async list(options: ListLocksOptions = {}): Promise<readonly LockStatus[]> {
@@ -46,7 +47,6 @@ export class ClusterLocks extends LeaseLocks implements Locks {
   }
 
   async revoke(name: string, options: RevokeOptions = {}): Promise<readonly HoldingClaim[]> {
-    warnInTransaction('locks', 'revoke');
     checkText('revoke: name', name, 1);
     const signal = checkedSignal('revoke', options, ['token']);
     if (options.token !== undefined) checkedInteger('revoke.token', options.token, 1, Number.MAX_SAFE_INTEGER);

@@ -2,7 +2,6 @@ import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/c
 import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
 import { type ClusterLink, Probe } from '@paxakos/link';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
-import { warnInTransaction } from '../shared/running-transaction.ts';
 import { isReserved } from '../state/entries/reserved-names.ts';
 import { checkNoDate } from '../state/jobs/date-doubts.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
@@ -34,7 +33,6 @@ export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
   }
 
   using<Result>(name: Name, fn: (lock: Lock) => Result | Promise<Result>, options?: TakeLockOptions): Promise<Result> {
-    noteCall('using', name);
     return this.#observed('using', name, () => this.#using(name, fn, options));
   }
 
@@ -62,7 +60,6 @@ export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
   }
 
   async take(name: Name, options: TakeLockOptions = {}): Promise<Lock> {
-    noteCall('take', name);
     return this.#take('take', name, leaseOptions('take', options), options.reentrant);
   }
 
@@ -146,11 +143,6 @@ export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
     };
     return { ...options, onPlace: onWait };
   }
-}
-
-/** Warns if a transaction's function takes a lock. Reserved locks are skipped, because their recipes warn under the names of their own calls. */
-function noteCall(call: string, name: Name): void {
-  if (typeof name !== 'string' || !isReserved(name)) warnInTransaction('locks', call);
 }
 
 function deadlockTrouble(names: readonly string[], { names: held, holder, token }: Lock): CommunicatorTrouble {

@@ -1,6 +1,7 @@
 import { AbortedError, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
-import { warnInTransaction } from '../shared/running-transaction.ts';
+import type { TimeBounds } from '../shared/member-clocks.ts';
+import { outsideTransactions } from '../shared/running-transaction.ts';
 import { checkedSignal } from '../shared/shared-call.ts';
 import { isCountable } from '../state/entries/counter-bytes.ts';
 import type { MapItem, MapOperation, Transaction } from '../state/entries/map-entry.ts';
@@ -32,6 +33,22 @@ import { watchRange } from './watches/range-watch.ts';
 import { readKeysMax } from './wire/key-query.ts';
 
 const linearizable: StoreReadOptions = { consistency: 'linearizable' };
+const calls = [
+  'get',
+  'getMany',
+  'getExpiry',
+  'getOldest',
+  'entries',
+  'set',
+  'increment',
+  'delete',
+  'watch',
+  'watchEntries',
+  'getLimits',
+  'getSharedLimits',
+  'setLimits',
+  'setDefaultLimits',
+] as const;
 const readNames = ['consistency', 'signal'];
 
 /** Returns a view of a map whose values are functions that decode them, so that a plugin can spread the decoding over time. */
@@ -51,12 +68,12 @@ export function operatedMap(map: ClusterMap): OperatedMap {
 export class ReplicatedMap<Value> implements ClusterMap<Value> {
   readonly #format: MapFormat<Value>;
   readonly #parts: MapParts;
-  readonly #owner: string | undefined;
 
   constructor(format: MapFormat<Value>, parts: MapParts) {
     this.#format = format;
     this.#parts = parts;
-    this.#owner = isLibraryMap(format.name) ? undefined : `maps.${format.name}`;
+    // The library's own maps are exempt, because the calls that use them throw under their own names.
+    if (!isLibraryMap(format.name)) outsideTransactions<ClusterMap<Value>>(`maps.${format.name}`, this, calls);
   }
 
   deferred(): ReplicatedMap<() => Value> {
@@ -69,22 +86,24 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined> {
-    this.#note('getExpiry');
     this.#format.checkKey(key);
     const address = { map: this.#format.name, key };
     const expiry = await this.#parts.store.expiryOf(address, readOptionsOf('getExpiry', options));
     return expiry && { key, ...expiry };
   }
 
+  async getClusterTime(options: Pick<MapReadOptions, 'signal'> = {}): Promise<TimeBounds | undefined> {
+    checkNames('getClusterTime', options, ['signal']);
+    return this.#parts.store.clusterTime(checkedSignal('getClusterTime', options.signal));
+  }
+
   async get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined> {
-    this.#note('get');
     this.#format.checkKey(key);
     const item = await this.#parts.store.get({ map: this.#format.name, key }, readOptionsOf('get', options));
     return item && (this.#format.read(item) as KeyValue<Value> | Promise<KeyValue<Value>>);
   }
 
   async getMany(keys: readonly string[], options?: MapReadOptions): Promise<(KeyValue<Value> | undefined)[]> {
-    this.#note('getMany');
     const map = this.#format.name;
     const expected = checkedKeys(this.#format, keys).map((key) => ({ map, key }));
     const look = (table: ItemSource): (MapItem | undefined)[] => expected.map(({ key }) => table.get(map, key));
@@ -98,7 +117,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   watchEntries(options: WatchEntriesOptions = {}): AsyncIterableIterator<readonly KeyValue<Value>[]> {
-    this.#note('watchEntries');
     checkNames('watchEntries', options, [...rangeNames, 'signal']);
     const range = checkedRange('watchEntries', this.#format.name, options);
     const isByKey = rangeNames.some((name) => name in options);
@@ -127,7 +145,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]> {
-    this.#note('getOldest');
     checkedInteger('getOldest: count', count, 1, readKeysMax);
     const items = await this.#parts.store.oldest(this.#format.name, count, readOptionsOf('getOldest', options));
     return this.#format.readAll(items);
@@ -139,7 +156,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {
-    this.#note('entries');
     const readOptions = readOptionsOf('entries', options, [...readNames, ...rangeNames]);
     const range = checkedRange('entries', this.#format.name, options);
     const { store } = this.#parts;
@@ -149,7 +165,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
-    this.#note('set');
     checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
     const signal = checkedSignal('set', options.signal);
     const transactionOf = this.#conditional('set', key, options);
@@ -176,16 +191,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     }
   }
 
-  /**
-   * Warns if a transaction's function makes this call. The library's own maps do not warn here, because the public API that uses them warns under
-   * its own name.
-   */
-  #note(call: string): void {
-    if (this.#owner !== undefined) warnInTransaction(this.#owner, call);
-  }
-
   async increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
-    this.#note('increment');
     this.#format.checkKey(key);
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
     checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
@@ -202,7 +208,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
   delete(key: string, options?: DeleteOptions): Promise<void>;
   async delete(key: string | { readonly prefix: string }, options: DeleteOptions = {}): Promise<unknown> {
-    this.#note('delete');
     const map = this.#format.name;
     const isPrefix = typeof key === 'object' && key !== null;
     checkNames('delete', options, isPrefix ? ['signal'] : ['if', 'signal']);
@@ -225,7 +230,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     keys: string | { readonly prefix: string } = { prefix: '' },
     options: WatchOptions<Value> = {},
   ): AsyncIterableIterator<KeyChange<Value>> {
-    this.#note('watch');
     if (typeof keys === 'string') this.#format.checkKey(keys);
     else checkNames('watch', keys, ['prefix']);
     if (typeof keys !== 'string' && typeof keys.prefix !== 'string')

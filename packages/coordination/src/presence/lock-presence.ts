@@ -4,9 +4,9 @@ import {
   checkedSignal,
   endOfCall,
   followRemote,
+  outsideTransactions,
   type RecipeContext,
   type SignalOptions,
-  warnInTransaction,
 } from '../recipe/index.ts';
 import { KeptEntry } from './kept-entry.ts';
 import { nextReport } from './next-report.ts';
@@ -21,11 +21,11 @@ export class LockPresence implements Presence {
 
   constructor(parts: RecipeContext) {
     this.#parts = parts;
+    outsideTransactions<LockPresence>('presence', this, ['join']);
     whenAborted(parts.stopping, () => void this.leaveAll());
   }
 
   async join<Value>(group: string, value?: Value, options: SignalOptions = {}): Promise<OwnPresence<Value>> {
-    warnInTransaction('presence', 'join');
     const { link, locks, random, stopping } = this.#parts;
     const name = lockOf('join', group);
     const published = claimValueOf(randomKey(random), 0, checkedValue('join', value));

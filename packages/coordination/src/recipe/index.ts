@@ -16,7 +16,8 @@ export { disabledWatch } from '../shared/disabled-watch.ts';
 export { isEnclosed, runJobOf } from '../shared/enclosing-locks.ts';
 export { endOfCall } from '../shared/end-of-call.ts';
 export { followRemote } from '../shared/follow-remote.ts';
-export { warnInTransaction } from '../shared/running-transaction.ts';
+export { type ClusterTime, type MemberClocks, memberClocksOf } from '../shared/member-clocks.ts';
+export { outsideTransactions } from '../shared/running-transaction.ts';
 export { leasesIn } from '../state/combined/coordinated.ts';
 export {
   groupOf,
@@ -27,5 +28,4 @@ export {
 } from '../state/entries/reserved-names.ts';
 export { checkNoDate } from '../state/jobs/date-doubts.ts';
 export { defineRecipe, recipesOf } from './define-recipe.ts';
-export { type ClusterTime, type MemberClocks, memberClocksOf } from './member-clocks.ts';
 export type * from './recipe.ts';

@@ -1,46 +1,45 @@
-// A transaction's function may run several times, or without committing. A call that bypasses the function's arguments takes effect in every run,
-// so this file warns of such calls.
+// A transaction's function may run several times, or without committing. A call that bypasses the function's arguments would take effect in every
+// run, so this file refuses such calls.
 import { InvalidError } from '@paxakos/core/contracts';
-import type { WarnOnce } from './warn-once.ts';
 
-/** Reports a warning for the transaction whose function is on the stack; `undefined` outside such a function. */
-let warn: WarnOnce | undefined;
+/** True while the function of a transaction is on the stack. */
+let isInTransaction = false;
 
-/** Calls `fn`, the function of a transaction. While it runs, `warnInTransaction` reports through `warnOfCall`, and `refuseInTransaction` throws. */
-export function inTransaction<Result>(warnOfCall: WarnOnce, fn: () => Result): Result {
-  const outer = warn;
-  warn = warnOfCall;
+/** Calls `fn`, the function of a transaction. */
+export function inTransaction<Result>(fn: () => Result): Result {
+  const outer = isInTransaction;
+  isInTransaction = true;
   try {
     return fn();
   } finally {
-    warn = outer;
+    isInTransaction = outer;
   }
 }
 
-/** Warns if the present call comes from the function of a transaction. `owner.call` is its name, such as `locks.take`. */
-export function warnInTransaction(owner: string, call: string): void {
-  if (warn === undefined) return;
-  const name = owner === '' ? call : `${owner}.${call}`;
-  const remedy = 'use the maps and the plan that the function receives, or make this call after the transaction';
-  warn(
-    name,
-    `${name}() was called in the function of a transaction, but is no part of it, and happens in each run of that function: ${remedy}`,
-  );
-}
-
-/** Lets `append` of a node or a client warn in a transaction's function. Applications do not need this function. */
-export function warnOfAppends<Target extends { append(...given: never[]): unknown }>(target: Target): Target {
-  const append = target.append.bind(target);
-  target.append = (...given) => {
-    warnInTransaction('', 'append');
-    return append(...given);
-  };
+/**
+ * Makes these methods of `target` throw in the function of a transaction. They throw instead of rejecting, because that function awaits no promise,
+ * and would miss a rejection. `owner` names the target in the error, such as `locks`. Applications do not need this function.
+ */
+export function outsideTransactions<Target extends object>(
+  owner: string,
+  target: Target,
+  calls: readonly (keyof Target & string)[],
+): Target {
+  for (const call of calls) {
+    const method = (target[call] as (...given: unknown[]) => unknown).bind(target);
+    const value = (...given: unknown[]): unknown => {
+      if (isInTransaction) throw refusalOf(owner, call);
+      return method(...given);
+    };
+    Object.defineProperty(target, call, { value, writable: true, configurable: true });
+  }
   return target;
 }
 
-/** Throws in a transaction's function, where a call of `schedules` would take effect even if the transaction does not commit. */
-export function refuseInTransaction(call: 'plan' | 'cancel'): void {
-  if (warn === undefined) return;
-  const remedy = `use the second argument of its function: maps.transaction((maps, { ${call} }) => …)`;
-  throw new InvalidError(`schedules.${call}`, undefined, remedy, 'was called in a transaction');
+function refusalOf(owner: string, call: string): InvalidError {
+  const remedy =
+    call === 'plan' || call === 'cancel'
+      ? `use the second argument of its function: maps.transaction((maps, { ${call} }) => …)`
+      : 'use the maps and the plan that its function receives, or make this call after the transaction';
+  return new InvalidError(owner === '' ? call : `${owner}.${call}`, undefined, remedy, 'was called in a transaction');
 }

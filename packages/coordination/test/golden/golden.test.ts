@@ -6,6 +6,7 @@ import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, type MapOperation } from '../../src/index.ts';
 import { encodeKeys, encodeResults } from '../../src/maps/wire/key-query.ts';
+import { combinedState } from '../../src/state/combined/coordinated.ts';
 import { type BatchCall, encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { jobPlanner } from '../../src/state/jobs/job-plans.ts';
 
@@ -235,4 +236,29 @@ test('golden: the formats of version 9', (t) => {
   ]);
   const groupState = stateAfter([take, { type: 'map/batch', bytes: grouped }]).frozen;
   t.deepEqual({ ...actual, groupBatch: hex(grouped), groupState }, goldenOf(9));
+});
+
+test('golden: the formats of version 10', (t) => {
+  const none = { conditions: [], operations: [] };
+  const timed = (key: string) => ({ ...none, operations: [{ map: 'n', key, value, ttlMs: 300 }] });
+  const cursor = { after: 'a', before: 'z', reverse: true };
+  const dated = encodeBatch([timed('dated')], 1_800_000_000_050);
+  const bytes = encodeBatch([{ ...none, step: { kind: 'prefix', map: 'm', key: '', upTo: 0, cursor } }]);
+  const { frozen, outcomes } = stateAfter([
+    ...first,
+    { type: 'map/tick', version: 2, from: 0, to: 9 },
+    { type: 'map/batch', bytes: encodeBatch([timed('seen'), timed('later')]) },
+    { type: 'map/tick', version: 10, from: 0, time: 1_700_000_000_000, upTo: 7 },
+    { type: 'map/tick', version: 10, from: 9, time: 1_800_000_000_000, upTo: 6 },
+    { type: 'map/batch', bytes: dated },
+    { type: 'map/batch', bytes },
+  ]);
+  const { maps } = combinedState(coordinated().thaw(jsonCodec.decode(new TextEncoder().encode(frozen))));
+  const deadlines = ['k', 'seen', 'later', 'dated'].map((key) => maps.lifetimeOf({ map: 'n', key })?.deadline);
+  t.deepEqual(
+    [maps.lifetimes.epochMs, maps.lifetimes.undated, deadlines],
+    [1_799_999_999_991, 1, [14, 309, undefined, 359]],
+  );
+  const actual = { batches: [dated, bytes].map(hex), outcomes: hex(outcomes.at(-1)), state: frozen };
+  t.deepEqual(actual, goldenOf(10));
 });

@@ -115,7 +115,7 @@ export class QueryRunner {
       return asked.finish(value, node.round);
     }
     const served = this.#servedAs(name);
-    const query = new RunningQuery(served);
+    const query = new RunningQuery(served, asked.isLinearizable);
     try {
       return await this.#read(query, served.service.prepare(request, query), asked);
     } finally {

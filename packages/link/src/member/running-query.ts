@@ -12,12 +12,14 @@ export class RunningQuery implements QueryWait {
   isSeen = false;
   /** True if the scheduler has woken the query, so that it need not queue again. */
   isScheduled = false;
+  readonly isLinearizable: boolean;
   readonly #served: Served;
   readonly #ends: (() => void)[] = [];
   #keys: readonly string[] = [];
   #resume: (() => void) | undefined;
 
-  constructor(served: Served) {
+  constructor(served: Served, isLinearizable: boolean) {
+    this.isLinearizable = isLinearizable;
     this.#served = served;
     served.queries.add(this);
   }

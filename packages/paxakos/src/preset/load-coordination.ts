@@ -65,6 +65,6 @@ export async function loadCoordination({
   return {
     state: isInvalid ? state : coordination.coordinated(state as never),
     decorations: decorations as FeatureDecoration[],
-    equipped: coordination.warnOfAppends,
+    equipped: (target) => coordination.outsideTransactions('', target, ['append']),
   };
 }

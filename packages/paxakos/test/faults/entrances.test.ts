@@ -135,16 +135,16 @@ const cases: Readonly<Record<string, (t: ExecutionContext, it: Entrance) => Prom
     t.is((await failing).reason, 'thrown');
   },
 
-  async 'a transaction with an aborted signal has no effect, and an append inside one warns'(t, it) {
+  async 'a transaction with an aborted signal has no effect, and an append inside one throws'(t, it) {
     const aborted = it.maps.transaction(({ config }) => config.set('aborted', 1), { signal: AbortSignal.abort() });
     t.like(await t.throwsAsync(aborted), { code: 'PAXAKOS_ABORTED', effect: 'none' });
-    const warnings: unknown[] = [];
-    t.teardown(it.on('trouble', ({ trouble }) => void warnings.push(trouble.reason)));
-    await (await it.maps.transaction(() => [it.append(pay('fay', 1))]))[0];
-    await it.maps.transaction(() => void it.schedules.pause('none').catch(() => {}));
-    t.regex(
-      warnings.join('\n'),
-      /^append\(\) was called in the function of a transaction.*\nschedules\.pause\(\) was/m,
+    await t.throwsAsync(
+      it.maps.transaction(() => void it.append(pay('fay', 1))),
+      { message: /^append was called in a transaction/ },
+    );
+    await t.throwsAsync(
+      it.maps.transaction(() => void it.schedules.pause('none')),
+      { message: /^schedules\.pause was called in a transaction/ },
     );
   },
 

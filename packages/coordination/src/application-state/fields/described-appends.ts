@@ -3,7 +3,7 @@ import { encodeWithin } from '@paxakos/core/internal';
 import { type ClientAppendOptions, type ClusterLink, checkAppendOptions, type EntryDescription } from '@paxakos/link';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';
-import { warnInTransaction } from '../../shared/running-transaction.ts';
+import { outsideTransactions } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy } from './dropped-fields.ts';
 
@@ -36,8 +36,7 @@ export function describedAppends(
       () => droppedBy(newest.checks.get(entry?.type), entry),
       (dropped = []) => ({ version: newest.version, droppedFields: dropped }),
     );
-  return async (given, options = {}) => {
-    warnInTransaction('', 'append');
+  const appendDescribed: ReturnType<typeof describedAppends> = async (given, options = {}) => {
     checkAppendOptions(options);
     let entry = given;
     let isPassed = false;
@@ -54,6 +53,7 @@ export function describedAppends(
     if (!isPassed) entry = copyOf(link, given);
     return await appending;
   };
+  return outsideTransactions('', { append: appendDescribed }, ['append']).append;
 }
 
 function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {

@@ -190,7 +190,7 @@ export interface ClusterMap<Value = unknown, Input = Value> {
   increment(key: string, by?: number, options?: IncrementOptions): Promise<number>;
   /**
    * Deletes all keys that begin with `prefix`, and resolves to their number. Up to 1,024 keys disappear at once. More keys take several
-   * steps, and a key that changes after the first step remains.
+   * steps. No value from before the call is left, but a key that is written meanwhile may be.
    *
    * @example
    * ```ts
@@ -209,8 +209,8 @@ export interface ClusterMap<Value = unknown, Input = Value> {
    */
   delete(key: string, options?: DeleteOptions): Promise<void>;
   /**
-   * Watches one key, all keys with a prefix, or all keys. Yields the current values, and then each change, once and in order. On a node,
-   * the watch begins at the call. On a replica or a client, it begins when its request reaches the member. It ends with `stop()`.
+   * Watches one key, all keys with a prefix, or all keys. Yields the current values, and then each change, once and in order. The
+   * first values are as fresh as those of a `get`. The watch ends with `stop()`.
    *
    * @throws `MapCompactedError` (`PAXAKOS_MAP_COMPACTED`) if the reader is behind by more than 4,096 selected changes or 4 MiB, or if
    * `after` is too old or has never existed in this cluster.
@@ -307,6 +307,18 @@ export interface ClusterMap<Value = unknown, Input = Value> {
    * ```
    */
   getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined>;
+  /**
+   * Resolves to the time by which keys expire, as two bounds in Unix milliseconds. They are about equal if a majority of the members' clocks agree.
+   * Resolves to `undefined` while a member does not read format 10 of the maps. It is meant for a library that stores dates, such as a store.
+   *
+   * @example
+   * ```ts
+   * const time = await replica.maps.sessions.getClusterTime(); // { reached, ceiling }
+   * ```
+   */
+  getClusterTime(
+    options?: Pick<MapReadOptions, 'signal'>,
+  ): Promise<{ readonly reached: number; readonly ceiling: number } | undefined>;
 }
 
 /** Another name of `ClusterMap`. */

@@ -1,6 +1,5 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
-import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-quotas.ts';
@@ -51,7 +50,6 @@ const highestLimits: MapLimits = { keysMax: 4_000_000, bytesMax: 2 * 1024 ** 3 }
 type Change = MapLimits & { readonly map?: string };
 
 function signalOf(call: string, options: MapLimitsOptions): AbortSignal | undefined {
-  warnInTransaction('maps', call);
   checkNames(call, options, ['signal']);
   return checkedSignal(call, options.signal);
 }

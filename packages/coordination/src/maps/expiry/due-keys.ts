@@ -10,8 +10,7 @@ import { VersionTimes } from './version-times.ts';
 const takenPagesMax = 1_024;
 
 /**
- * The earliest deadline of the keys on a page, by two clocks. `here` is by this node's `MajorityClock`, which runs only while a majority answers.
- * `inLog` is by the clock that `map/tick` entries advance.
+ * The earliest deadline of the keys on a page, by two clocks. `here` is by this node's monotonic clock, and `inLog` by the log's clock.
  */
 interface PageDue {
   readonly page: KeyPage;

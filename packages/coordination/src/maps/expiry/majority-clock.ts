@@ -1,57 +1,61 @@
-import type { DecorationHost } from '@paxakos/core/contracts';
-import { fakeTime } from '@paxakos/core/internal';
+import { fakeTime, type InternalHost } from '@paxakos/core/internal';
+import { type MemberClocks, memberClocksOf, type TimeBounds } from '../../shared/member-clocks.ts';
 
-/**
- * A majority must confirm the clock at intervals. The clock stops if a confirmation is `toleranceMs` late. Slow round trips extend that tolerance
- * by at most `tripsMsMax`.
- */
-const toleranceMs = 100;
-const tripsMsMax = 2_000;
+/** A reading is valid for this many milliseconds, in which ordinary clocks drift apart by a few milliseconds. */
+const validMs = 60_000;
+/** If this member's two clocks have drifted apart by more than this many milliseconds, one has stepped, or the machine was suspended. */
+const driftMsMax = 250;
 
-/** A clock that runs only while a majority of the members answers. It never runs faster than the node's own clock. */
+interface Reading extends TimeBounds {
+  /** This member's monotonic clock and its wall clock at the end of the poll. */
+  readonly at: number;
+  readonly wallAt: number;
+}
+
+/** Tells the cluster's time without a message: it adds the time that has passed on this member to the last poll of the members' wall clocks. */
 export class MajorityClock {
-  readonly #host: DecorationHost;
-  readonly #intervalMs: number;
-  /** The value of this clock when a majority last answered, and the time of that answer on the node's own clock. */
-  #readingMs = 0;
-  #confirmedAt = 0;
-  /** The clock stops this long after the last confirmation. An outage or a pause counts for at most that time. */
-  #runsForMs = 0;
-  #lastTripMs = 0;
-  #isAsking = false;
+  readonly #host: InternalHost;
+  readonly #clocks: MemberClocks;
+  #reading: Reading | undefined;
 
-  /** To keep the clock running, call `confirm` every `intervalMs`. */
-  constructor(host: DecorationHost, intervalMs: number) {
+  /** Must be called during an `install`. */
+  constructor(host: InternalHost) {
     this.#host = host;
-    this.#intervalMs = intervalMs;
+    this.#clocks = memberClocksOf(host);
   }
 
-  /** Returns the value of this clock, in milliseconds. It includes the jumps of a test's fake time, so that keys expire during such jumps. */
-  now(): number {
-    return this.#reading() + fakeTime.leapedMs();
+  /** Returns this member's monotonic time. It includes the leaps of a test's fake time, as the wall clock does. */
+  monotonicNow(): number {
+    return this.#host.clock.now() + fakeTime.leapedMs();
   }
 
-  #reading(): number {
-    return this.#readingMs + Math.max(0, Math.min(this.#host.clock.now() - this.#confirmedAt, this.#runsForMs));
+  /** The milliseconds since the last poll. */
+  get ageMs(): number {
+    return this.monotonicNow() - (this.#reading?.at ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Asks for a majority with a linearizable read, which adds nothing to the log. */
-  confirm(): void {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    const { clock, node } = this.#host;
-    const askedAt = clock.now();
-    const onConfirmed = (): void => {
-      const tripMs = clock.now() - askedAt;
-      this.#readingMs = this.#reading();
-      this.#confirmedAt = clock.now();
-      // Use the shorter of the last two round trips, because a single long one may have spanned an outage.
-      this.#runsForMs = this.#intervalMs + toleranceMs + Math.min(2 * Math.min(tripMs, this.#lastTripMs), tripsMsMax);
-      this.#lastTripMs = tripMs;
+  /** Returns the cluster's time, or `undefined` if that needs a `refresh`. */
+  now(): TimeBounds | undefined {
+    const { ageMs } = this;
+    const reading = this.#reading;
+    if (reading === undefined || ageMs > validMs) return undefined;
+    const wallMs = this.#clocks.wallClock() - reading.wallAt;
+    if (Math.abs(wallMs - ageMs) > driftMsMax) return undefined;
+    return {
+      reached: Math.floor(reading.reached + Math.min(ageMs, wallMs)),
+      ceiling: Math.ceil(reading.ceiling + Math.max(ageMs, wallMs)),
     };
-    const onEnd = (): void => {
-      this.#isAsking = false;
-    };
-    node.read(onConfirmed, { consistency: 'linearizable' }).then(onEnd, onEnd);
+  }
+
+  /** Polls the members. Rejects as `MemberClocks.read` does. */
+  async refresh(): Promise<void> {
+    const [askedAt, wallAskedAt] = [this.monotonicNow(), this.#clocks.wallClock()];
+    const reading = await this.#clocks.read();
+    const { reached, ceiling } = reading.answered ?? reading;
+    const [at, wallAt] = [this.monotonicNow(), this.#clocks.wallClock()];
+    // If all clocks have stepped back during the poll, its answers are ahead of them.
+    if (wallAt < wallAskedAt) return this.refresh();
+    // The members have read their clocks at any moment of the poll.
+    this.#reading = { reached, ceiling: ceiling + (at - askedAt), at, wallAt };
   }
 }

@@ -1,7 +1,7 @@
 // The services that only clients of 0.10 use. Such a client asks for the format before it writes, and reads keys as JSON until it has learnt the
 // formats of its member.
 import { InvalidError } from '@paxakos/core/contracts';
-import { type ClientService, type ClientServices, checkRequest } from '@paxakos/link';
+import { type ClientService, checkRequest } from '@paxakos/link';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { floorVersion, type MapItem } from '../../state/entries/map-entry.ts';
@@ -9,10 +9,11 @@ import type { MapTable } from '../../state/table/map-table.ts';
 import { readKeysMax } from '../wire/key-query.ts';
 import { readBytesMax } from '../wire/view-query.ts';
 import { accessTo } from './screen-maps.ts';
+import type { ServeMaps } from './serve-maps.ts';
 
-export function servePreviousRelease(clients: ClientServices): void {
-  clients.serve('maps/format', formatService);
-  clients.serve('maps/keys', keysService);
+export function servePreviousRelease(serve: ServeMaps): void {
+  serve('maps/format', formatService);
+  serve('maps/keys', keysService);
 }
 
 const formatService: ClientService = {

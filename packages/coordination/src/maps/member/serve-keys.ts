@@ -1,11 +1,5 @@
 import type { Clock, DecorationHost } from '@paxakos/core/contracts';
-import {
-  type AnswerScreen,
-  type ClientAccess,
-  type ClientService,
-  type ClientServices,
-  checkRequest,
-} from '@paxakos/link';
+import { type AnswerScreen, type ClientAccess, type ClientService, checkRequest } from '@paxakos/link';
 import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
@@ -31,18 +25,19 @@ import {
   type ViewResult,
 } from '../wire/view-query.ts';
 import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
+import type { ServeMaps } from './serve-maps.ts';
 
 /** A placeholder for a key that `authorize` has refused, or has not decided on yet. No map has this name. */
 const withheldKey: KeyAddress = { map: '', key: '' };
 
 /** Lets clients read single keys: for `get`, and for their transactions. */
-export function serveKeys(clients: ClientServices, host: DecorationHost): void {
+export function serveKeys(serve: ServeMaps, host: DecorationHost, isRestricted: boolean): void {
   const services = { 'maps/get': getService(host.clock), 'maps/view': viewService(host.clock) };
   // Track keys for the read caches of replicas only without `authorize`. That function must judge each read, and a cache hit would bypass it.
-  const tracker = clients.isRestricted === false ? new KeyTracker(host) : undefined;
+  const tracker = isRestricted ? undefined : new KeyTracker(host);
   for (const name of ['maps/get', 'maps/view'] as const) {
-    clients.serve(name, services[name]);
-    if (tracker !== undefined) clients.serve(trackedServices[name], tracker.tracking(services[name]));
+    serve(name, services[name]);
+    if (tracker !== undefined) serve(trackedServices[name], tracker.tracking(services[name]));
   }
 }
 

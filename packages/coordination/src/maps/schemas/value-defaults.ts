@@ -1,3 +1,4 @@
+import { realTime } from '@paxakos/core/plugin-kit';
 import { andThen } from '../../shared/and-then.ts';
 import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
 import { type MissingField, missingFields, textOf } from './missing-fields.ts';
@@ -56,6 +57,12 @@ function isPresent(value: unknown, now: number): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).some((each) => isPresent(each, now));
 }
 
+/** Waits for the next millisecond, so that a default which is computed from the clock differs in the next call. Fake timers may stop that clock. */
+function awaitNextMs(): void {
+  const [now, until] = [Date.now(), realTime.now() + 2];
+  while (Date.now() === now && realTime.now() < until);
+}
+
 /**
  * Adds the defaults of a schema to the values that were stored before their fields existed. It leaves out a default that differs on each
  * call, such as a new id, because each process and each read would get another value for the same version.
@@ -95,6 +102,7 @@ export class ValueDefaults {
     if (known === 'unsteady') return [];
     const [fields = [], content] = [defaults.get(path), contentAt(defaults, path)];
     if (known?.content === content) return fields;
+    if (known === undefined && this.#samples.size < pathsMax) awaitNextMs();
     const sample = { bytes: bytes.slice(), content };
     // Use the first test that gives an answer, because a rule of the schema may refuse the remembered sample by now.
     const trials = [

@@ -18,7 +18,7 @@ export class MapWatch<Value> implements WatchReceiver {
   readonly #selection: KeySelection;
   readonly #onReset: WatchOptions<Value>['onReset'];
   readonly #unwatchers: readonly (() => void)[];
-  #start: WatchStart = 'current';
+  #start: WatchStart = 'latest';
   #unfollow: (() => void) | undefined;
   /** The items or changes with which the watch begins, until the reader takes them. */
   #first: readonly MapChange[] | undefined;
@@ -39,7 +39,7 @@ export class MapWatch<Value> implements WatchReceiver {
     this.#unwatchers = signals.map((signal) => whenAborted(signal, () => this.#end()));
     this.changes = interruptible(this.#read(), () => this.#end());
     if (signals.some((signal) => signal?.aborted)) this.#end();
-    else this.#follow(after ?? (onReset === undefined ? 'current' : 'latest'));
+    else this.#follow(after ?? 'latest');
   }
 
   begin(changes: readonly MapChange[]): void {
@@ -91,8 +91,8 @@ export class MapWatch<Value> implements WatchReceiver {
       while (!this.#isOver) {
         const first = this.#first;
         this.#first = undefined;
-        if (first !== undefined && this.#start === 'latest')
-          await this.#onReset?.(await this.#format.readAll(first as readonly MapItem[]));
+        if (first !== undefined && this.#start === 'latest' && this.#onReset !== undefined)
+          await this.#onReset(await this.#format.readAll(first as readonly MapItem[]));
         else if (first !== undefined || this.#unread.length > 0) {
           for (const change of first ?? this.#take()) if (!this.#isOver) yield this.#format.read(change);
         } else if (this.#failure === undefined) {

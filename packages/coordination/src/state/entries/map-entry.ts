@@ -88,8 +88,10 @@ export const runsVersion = 8;
 export const kindsVersion = 9;
 /** The version that all supported releases read. Lower ones occur only in stored data, and in the batches of clients of 0.10. */
 export const floorVersion = 9;
+/** Version 10 adds the cluster's time to batches and ticks, and the cursor of a `PrefixDeletion`. Only members that all read it write it. */
+export const datesVersion = 10;
 /** The highest version of the format `maps`. */
-export const mapsVersion = 9;
+export const mapsVersion = 10;
 
 export const schedulesMap = 'paxakos/schedules';
 export const jobsMap = 'paxakos/jobs';
@@ -137,12 +139,20 @@ export interface LimitsChange {
   readonly map?: string;
 }
 
-/** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. */
+/** The keys that a deletion has yet to visit, both bounds excluded, and the end from which it goes on. */
+export interface DeletionCursor {
+  readonly after: string;
+  readonly before: string | undefined;
+  readonly reverse: boolean;
+}
+
+/** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. Only 0.10 and older set `upTo`. */
 export interface PrefixDeletion {
   readonly kind: 'prefix';
   readonly map: string;
   readonly key: string;
   readonly upTo: number;
+  readonly cursor?: DeletionCursor;
 }
 
 /** The step that makes a transaction take part in the `TransactionQueue`. `place` is the number of its process in that queue, or 0 for none. */
@@ -196,6 +206,8 @@ export interface MapCall extends Transaction {
 export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' | 'overflow' }) & {
   /** The sum of an increment, the number of keys that a prefix deletion has deleted, or the token of a run. */
   readonly count?: number;
+  /** The last key that a deletion with a cursor has deleted. */
+  readonly lastKey?: string;
   /** The place in the `TransactionQueue` that the transaction holds now. */
   readonly place?: number;
   /** The earlier place in the queue that the transaction must wait for. The conflict is then artificial, and always names the first condition. */
@@ -207,8 +219,22 @@ export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' 
 /** Carries out several transactions in order, each with its own outcome. `map-batch.ts` defines the bytes. */
 export type BatchEntry = LogEntry<'map/batch', { readonly bytes: Uint8Array }, Uint8Array>;
 
+/** While the maps have no dates, this tick advances the log's clock (`KeyLifetimes.elapsedMs`) from `from` to `to`. */
+export interface ElapsedTick {
+  readonly version: 2;
+  readonly from: number;
+  readonly to: number;
+}
+
 /**
- * Advances the log's clock, by which keys with a time to live expire. `from` and `to` are that clock's values before and after
- * (`KeyLifetimes.elapsedMs`).
+ * Dates the keys that have no deadline, up to the version `upTo`: they were set before the cluster's time `time`. The first such tick also ties the
+ * log's clock, which must still show `from`, to that time.
  */
-export type TickEntry = LogEntry<'map/tick', { readonly version: 2; readonly from: number; readonly to: number }, void>;
+export interface DateTick {
+  readonly version: 10;
+  readonly from: number;
+  readonly time: number;
+  readonly upTo: number;
+}
+
+export type TickEntry = LogEntry<'map/tick', ElapsedTick | DateTick, void>;

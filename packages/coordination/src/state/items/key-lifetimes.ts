@@ -1,4 +1,6 @@
+import type { DateTick, ElapsedTick } from '../entries/map-entry.ts';
 import type { KeyPage } from './key-page.ts';
+import type { Lifetime } from './key-record.ts';
 
 /** If more keys than this on a page need a deadline, scanning the whole page is as cheap as searching for each key. */
 const listedMax = 16;
@@ -10,37 +12,67 @@ const listedMax = 16;
 export type PageUpdate = { ttlMs: number; deadline: number } | 'all';
 
 /**
- * The clock that the log keeps for keys with a time to live. `map/tick` entries advance it, so it survives restarts and snapshots.
+ * The deadlines of the keys with a time to live. They are values of the *log's clock*, and so survive restarts and snapshots.
  *
- * A key gets its deadline at the first tick after it was set. The interval that this tick records does not count towards the key's age, because the
- * key existed for only a part of it.
+ * From format 10 on, that clock is the cluster's time minus `epochMs`, and a key gets its deadline from the time in its batch. Before, the clock is
+ * the sum of the ticks, and stands still while the cluster is down. Choosing `epochMs` at the switch lets each stored key keep its remaining time.
+ *
+ * A key whose change had no time gets its deadline at the next tick, and ages from then on.
  */
 export class KeyLifetimes {
-  /** The sum of all ticks, in milliseconds. It never grows by more than the time for which a majority has been running. */
+  /** The sum of the ticks until the maps got dates, in milliseconds. */
   elapsedMs: number;
-  /** The number of keys with a time to live. */
+  /** The cluster's time at which the log's clock shows 0. It exists once the maps have dates, and never changes. */
+  epochMs: number | undefined;
+  /** The number of keys with a time to live, and the number of those among them that have no deadline. */
   size = 0;
+  undated = 0;
   /** The changes to each page since this node's expirer last read and cleared this map. */
   readonly updates: Map<KeyPage, PageUpdate> = new Map();
   /** Contains each key that has no deadline, by its page. */
   readonly #withoutDeadline = new Map<KeyPage, string[] | 'all'>();
 
-  constructor(elapsedMs: number) {
+  /** The log's clock at the batch that is being applied, if that batch has a time. */
+  #batchAt: number | undefined;
+
+  constructor(elapsedMs: number, epochMs: number | undefined) {
     this.elapsedMs = elapsedMs;
+    this.epochMs = epochMs;
+  }
+
+  /** Applies a batch whose keys age from the cluster's time `time`; 0 stands for none. */
+  atTime<Result>(time: number, apply: () => Result): Result {
+    // While keys have deadlines, only a tick may choose the epoch. A batch can be older than the last tick, and would shorten their time.
+    if (time > 0 && this.size === this.undated) this.epochMs ??= time - this.elapsedMs;
+    this.#batchAt = time > 0 && this.epochMs !== undefined ? time - this.epochMs : undefined;
+    const result = apply();
+    this.#batchAt = undefined;
+    return result;
+  }
+
+  /** Returns the lifetime of a key that the change with this version sets. */
+  startedAt(since: number, ttlMs: number): Lifetime {
+    return { ttlMs, since, deadline: this.#batchAt === undefined ? undefined : deadlineAfter(this.#batchAt, ttlMs) };
+  }
+
+  count({ deadline }: Lifetime, sign: 1 | -1): void {
+    this.size += sign;
+    if (deadline === undefined) this.undated += sign;
   }
 
   /** Notes that a page is new, or has received keys from another page. */
   touch(page: KeyPage): void {
     this.updates.set(page, 'all');
-    this.#withoutDeadline.set(page, 'all');
+    if (this.undated > 0) this.#withoutDeadline.set(page, 'all');
   }
 
   /** Notes that the time to live of a key has started. */
-  begin(page: KeyPage, key: string, ttlMs: number): void {
+  begin(page: KeyPage, key: string, { ttlMs, deadline }: Lifetime): void {
+    this.#lower(page, 'ttlMs', ttlMs);
+    if (deadline !== undefined) return this.#lower(page, 'deadline', deadline);
     const keys = this.#withoutDeadline.get(page);
     if (keys === undefined) this.#withoutDeadline.set(page, [key]);
     else if (keys !== 'all' && keys.push(key) > listedMax) this.#withoutDeadline.set(page, 'all');
-    this.#lower(page, 'ttlMs', ttlMs);
   }
 
   forget(page: KeyPage): void {
@@ -51,11 +83,31 @@ export class KeyLifetimes {
   /**
    * Advances the clock from `from` to `to`. Ignores the tick if the clock is no longer at `from`, because another tick has then counted that time.
    */
-  tick(from: number, to: number): void {
-    if (from !== this.elapsedMs || !Number.isSafeInteger(to) || to <= from) return;
+  tick({ from, to }: ElapsedTick): void {
+    if (this.epochMs !== undefined || from !== this.elapsedMs || !Number.isSafeInteger(to) || to <= from) return;
     this.elapsedMs = to;
-    for (const [page, keys] of this.#withoutDeadline) this.#lower(page, 'deadline', page.setDeadlines(to, keys));
-    this.#withoutDeadline.clear();
+    this.#setDeadlines(to, Number.POSITIVE_INFINITY);
+  }
+
+  date({ from, time, upTo }: DateTick): void {
+    if (from !== this.elapsedMs || !Number.isSafeInteger(time) || !Number.isSafeInteger(upTo)) return;
+    this.epochMs ??= time - from;
+    this.#setDeadlines(time - this.epochMs, upTo);
+  }
+
+  #setDeadlines(at: number, upTo: number): void {
+    for (const [page, keys] of this.#withoutDeadline) {
+      let isDone = true;
+      page.setDeadlines(keys, ({ since, ttlMs }) => {
+        isDone &&= since <= upTo;
+        if (since > upTo) return undefined;
+        const deadline = deadlineAfter(at, ttlMs);
+        this.undated -= 1;
+        this.#lower(page, 'deadline', deadline);
+        return deadline;
+      });
+      if (isDone) this.#withoutDeadline.delete(page);
+    }
   }
 
   #lower(page: KeyPage, field: 'ttlMs' | 'deadline', ms: number): void {
@@ -65,3 +117,6 @@ export class KeyLifetimes {
     this.updates.set(page, update);
   }
 }
+
+/** A record stores 0 for no deadline, so that value becomes 1. */
+const deadlineAfter = (at: number, ttlMs: number): number => at + ttlMs || 1;

@@ -1,6 +1,6 @@
 import type { MapItem } from '../entries/map-entry.ts';
 import { countWhile } from './count-while.ts';
-import { type KeyRecord, keyAt, keyLengthAt, putDeadlineAt, recordAt, searchKey } from './key-record.ts';
+import { type KeyRecord, keyAt, keyLengthAt, type Lifetime, putDeadlineAt, recordAt, searchKey } from './key-record.ts';
 import { allocate, recycle, stepBytes } from './page-memory.ts';
 
 const noBytes = new Uint8Array(0);
@@ -114,21 +114,16 @@ export class KeyPage {
     return page;
   }
 
-  /**
-   * Sets the deadline `time + ttlMs` for each of these keys that has a time to live but no deadline yet. Returns the earliest new deadline, or
-   * infinity.
-   */
-  setDeadlines(time: number, keys: readonly string[] | 'all'): number {
-    let earliest = Number.POSITIVE_INFINITY;
+  /** Offers each of these keys that has a time to live but no deadline to `deadlineOf`, and stores the deadline that it returns, if any. */
+  setDeadlines(keys: readonly string[] | 'all', deadlineOf: (lifetime: Lifetime) => number | undefined): void {
     const positions = keys === 'all' ? this.#starts.keys() : keys.map((key) => this.search(key));
     for (const position of positions) {
       const lifetime = position < 0 ? undefined : this.recordAt(position).lifetime;
-      if (lifetime === undefined || lifetime.deadline !== undefined) continue;
+      const deadline = lifetime === undefined || lifetime.deadline !== undefined ? undefined : deadlineOf(lifetime);
+      if (deadline === undefined) continue;
       if (this.#isShared) this.splice(this.count, 0);
-      putDeadlineAt(this.#bytes, this.#startOf(position), time + lifetime.ttlMs);
-      earliest = Math.min(earliest, time + lifetime.ttlMs);
+      putDeadlineAt(this.#bytes, this.#startOf(position), deadline);
     }
-    return earliest;
   }
 
   /** Returns the records as bytes that never change. */

@@ -10,7 +10,7 @@ export interface Lifetime {
   readonly ttlMs: number;
   /** The version of the change that started the time to live. Later changes with `keepTtl` do not alter it. */
   readonly since: number;
-  /** The value of the log's clock (`KeyLifetimes.elapsedMs`) at which the key expires; `undefined` until the next `map/tick` entry sets it. */
+  /** The value of the log's clock (see `KeyLifetimes`) at which the key expires; `undefined` until a `map/tick` entry sets it. */
   readonly deadline: number | undefined;
 }
 

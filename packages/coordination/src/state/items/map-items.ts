@@ -78,7 +78,7 @@ export class MapItems {
       this.#add(page);
     } else if (position < 0) page.splice(~position, 0, record);
     else page.splice(position, 1, record);
-    if (lifetime?.since === version) this.#lifetimes.begin(page, key, lifetime.ttlMs);
+    if (lifetime?.since === version) this.#lifetimes.begin(page, key, lifetime);
     this.#balance(page);
     return former;
   }
@@ -178,7 +178,7 @@ export class MapItems {
     this.bytes += sign * (bytesOf({ map: this.#map, key: '' }) + keyLength + valueBytes);
     if (lifetime === undefined) return;
     this.#timed += sign;
-    this.#lifetimes.size += sign;
+    this.#lifetimes.count(lifetime, sign);
   }
 
   /** Splits or merges a page that has changed. */

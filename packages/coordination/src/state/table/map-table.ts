@@ -9,12 +9,13 @@ import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from '../entries/cou
 import { isAddress, isTransaction } from '../entries/is-transaction.ts';
 import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
 import { spanOf } from '../entries/key-span.ts';
-import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from '../entries/map-batch.ts';
+import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes, timeOfBatch } from '../entries/map-batch.ts';
 import {
   type BatchEntry,
   type CallOperation,
   type CallOutcome,
   chainVersion,
+  datesVersion,
   type ExpireEntry,
   type Increment,
   jobsMap,
@@ -108,7 +109,7 @@ export class MapTable {
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
     this.ownLimits = new OwnLimits((map) => this.#maps.get(map), frozen.ownLimits);
-    this.lifetimes = new KeyLifetimes(elapsedMs);
+    this.lifetimes = new KeyLifetimes(elapsedMs, frozen.epochMs);
     this.room = new MapQuotas(frozen.limits, frozen.format >= jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     restoreListedItems(frozen, (map) => this.#itemsOf(map));
@@ -123,11 +124,7 @@ export class MapTable {
     'map/expire': (entry) => this.#expire(known(entry, 1)),
     'map/transact': (entry) => this.#transact(known(entry, 1), false),
     'map/batch': (entry, context) => this.#batch(entry, context),
-    'map/tick': (entry) => {
-      const { from, to } = known(entry, 2);
-      this.#upgrade();
-      this.lifetimes.tick(from, to);
-    },
+    'map/tick': (entry) => this.#tick(entry),
   };
 
   /** The version of the last change; 0 before the first one. */
@@ -142,6 +139,7 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
+    if (this.lifetimes.epochMs !== undefined) return datesVersion;
     if (this.runs !== undefined) return this.kinds === undefined ? runsVersion : kindsVersion;
     if (this.room.limits !== undefined) return this.room.hasJobQuota ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
@@ -262,7 +260,7 @@ export class MapTable {
     if (this.#forgotten === undefined) return markImmutable(frozen);
     const pagesOf = (map: MapItems): readonly Uint8Array[] => (this.runs ? markBinary(map.freeze()) : map.freeze());
     const pages = limits && Array.from(this.#maps, ([name, map]) => [name, pagesOf(map)] as const);
-    const { elapsedMs } = this.lifetimes;
+    const { elapsedMs, epochMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
     const later = {
       ...(this.#queue && { queue: this.#queue.freeze() }),
@@ -270,6 +268,7 @@ export class MapTable {
       ...(this.room.hasJobQuota && { lastJobVersion: this.#lastJobVersion }),
       ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
       ...(this.kinds && { kinds: this.kinds.freeze() }),
+      ...(epochMs !== undefined && { epochMs }),
     };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
@@ -328,6 +327,12 @@ export class MapTable {
     if (version >= kindsVersion) this.kinds ??= new JobKinds();
   }
 
+  #tick(entry: TickEntry): void {
+    this.#enter(known(entry, entry.version === datesVersion ? datesVersion : 2).version);
+    if (entry.version === datesVersion) this.lifetimes.date(entry);
+    else this.lifetimes.tick(entry);
+  }
+
   #batch({ type, bytes }: BatchEntry, context: Pick<ApplyContext, 'round'>): Uint8Array {
     const version = batchVersionOf(bytes) ?? 0;
     if (version > mapsVersion || version === runsVersion - 1) known({ type, version }, mapsVersion);
@@ -338,13 +343,13 @@ export class MapTable {
     const isValid =
       excessOf(allowed.flatMap(({ operations }) => operations)) === undefined &&
       allowed.reduce((sum, call) => sum + changesOf(call), 0) <= entryChangesMax;
-    return encodeOutcomes(
+    const apply = (): readonly CallOutcome[] =>
       applyChain(isValid ? calls : [], {
         queue: this.#queue,
         versionOf: (address) => this.#recordOf(address)?.version ?? 0,
         apply: (call, rank) => this.#call(call, rank),
-      }),
-    );
+      });
+    return encodeOutcomes(this.lifetimes.atTime(timeOfBatch(bytes), apply));
   }
 
   #createQueue(frozen?: FrozenQueue): TransactionQueue {
@@ -431,12 +436,14 @@ export class MapTable {
     return outcome.limited === undefined ? { ...outcome, count } : outcome;
   }
 
-  #deletePrefix({ map, key: prefix, upTo }: PrefixDeletion): CallOutcome {
+  #deletePrefix({ map, key: prefix, upTo, cursor }: PrefixDeletion): CallOutcome {
     const keys: string[] = [];
-    for (const { key, version } of this.range({ map, prefix, after: '', limit: Number.POSITIVE_INFINITY }))
+    const range = { map, prefix, after: '', ...cursor, limit: Number.POSITIVE_INFINITY };
+    for (const { key, version } of this.range(range))
       if ((upTo === 0 || version <= upTo) && keys.push(key) === entryChangesMax) break;
     for (const key of keys) this.#change({ map, key });
-    return { type: 'committed', version: this.#version, count: keys.length };
+    const lastKey = cursor && keys.at(-1);
+    return { type: 'committed', version: this.#version, count: keys.length, ...(lastKey && { lastKey }) };
   }
 
   /**
@@ -498,7 +505,7 @@ export class MapTable {
     const { size } = items;
     const version = this.#version + 1;
     const kept = keepsTtl ? items.recordOf(key)?.lifetime : undefined;
-    const lifetime = kept ?? (ttlMs === undefined ? undefined : { ttlMs, since: version, deadline: undefined });
+    const lifetime = kept ?? (ttlMs === undefined ? undefined : this.lifetimes.startedAt(version, ttlMs));
     const former = value === undefined ? items.delete(key) : items.set(key, version, lifetime, value);
     if (former === undefined && value === undefined) return;
     this.#version = version;

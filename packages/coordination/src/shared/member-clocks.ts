@@ -6,12 +6,11 @@ import {
   type NodeInfo,
   NoQuorumError,
   StoppedError,
-  type UpgradeError,
 } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { majorityOf, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { LocalLink } from '@paxakos/link';
-import { freshReads } from '../shared/fresh-reads.ts';
+import { freshReads } from './fresh-reads.ts';
 
 /** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
 export interface ClusterTime {
@@ -22,16 +21,22 @@ export interface ClusterTime {
   readonly cluster: ClusterId;
 }
 
-/** The source of the cluster's time on one member, which all its recipes share. Applications use `clusterTime` of a recipe. */
+/** Two times between which the cluster's time lies, unless a majority of the clocks are wrong. */
+export type TimeBounds = Pick<ClusterTime, 'reached' | 'ceiling'>;
+
+export interface ClockReading extends ClusterTime {
+  /** Exists if the reading rests on an estimate of a silent member's clock. It has the wider bounds that the answers alone give. */
+  readonly answered?: TimeBounds;
+}
+
+/** The source of the cluster's time on one member, which its maps and its recipes share. Applications use `clusterTime` of a recipe. */
 export interface MemberClocks {
   /** Returns this member's own time. */
   wallClock: () => number;
-  /** Returns the reason why the cluster's time cannot be read yet, such as a member without maps. Until it returns `undefined`, `read` waits. */
-  refusal: () => UpgradeError | undefined;
   /** If true, only this member's clock counts. The command line sets it for a stopped member, which reaches no other one. */
   isAlone?: boolean;
   /** Resolves to a time that the clocks had after the call. Rejects with a `NoQuorumError` after 10 s without a majority. */
-  read(): Promise<ClusterTime>;
+  read(): Promise<ClockReading>;
 }
 
 const byMember = new WeakMap<LocalLink, MemberClocks>();
@@ -61,13 +66,12 @@ interface Question {
   readonly id: number;
   readonly limit: TimeLimit;
   readonly answers: Map<NodeId, number>;
-  end(this: void, result: ClusterTime | Error): void;
+  end(this: void, result: ClockReading | Error): void;
 }
 
 /** Reads the wall clocks of the voting members. A minority of them can neither advance nor hold back the result. */
 class ClockPoll implements MemberClocks {
   wallClock: () => number;
-  refusal: MemberClocks['refusal'] = () => undefined;
   isAlone = false;
   readonly #host: InternalHost;
   readonly #channel: Channel;
@@ -97,7 +101,7 @@ class ClockPoll implements MemberClocks {
 
   readonly read = freshReads(() => this.#read());
 
-  async #read(): Promise<ClusterTime> {
+  async #read(): Promise<ClockReading> {
     const { clock } = this.#host;
     for (;;) {
       const askedAt = clock.now();
@@ -106,12 +110,12 @@ class ClockPoll implements MemberClocks {
     }
   }
 
-  #poll(): Promise<ClusterTime> {
+  #poll(): Promise<ClockReading> {
     const { clock, random, signal } = this.#host;
     if (signal.aborted) return Promise.reject(new StoppedError('clusterTime'));
     const limit = new TimeLimit(clock, waitMsMax, () => {});
     let end: Question['end'] = () => {};
-    const time = new Promise<ClusterTime>((resolve, reject) => {
+    const time = new Promise<ClockReading>((resolve, reject) => {
       end = (result) => {
         this.#question = undefined;
         this.#cancelRepeat?.();
@@ -166,14 +170,15 @@ class ClockPoll implements MemberClocks {
       return { reached: sorted.at(-majority), ceiling: sorted[majority - 1], cluster } as ClusterTime;
     };
     const fresh = ids.flatMap((id) => answers.get(id) ?? []);
-    if (cluster === undefined || fresh.length < majority || this.refusal() !== undefined) return;
+    if (cluster === undefined || fresh.length < majority) return;
     const time = timeOf(fresh);
     if (time.ceiling - time.reached <= agreementMs || fresh.length === ids.length) {
       this.#checkClocks(answers, time);
       end(time);
     } else if (isOverdue) {
       const remembered = [...this.#offsets].filter(([id]) => ids.includes(id) && !answers.has(id));
-      end(timeOf([...fresh, ...remembered.map(([, offset]) => clock.now() + offset)]));
+      const estimate = timeOf([...fresh, ...remembered.map(([, offset]) => clock.now() + offset)]);
+      end({ ...estimate, answered: time });
     }
   }
 
@@ -186,7 +191,7 @@ class ClockPoll implements MemberClocks {
       const problem = `the clock of ${JSON.stringify(id)} is ${Math.round(offMs / 1_000)} s ${time > ceiling ? 'ahead of' : 'behind'} the majority`;
       this.#host.reportTrouble({
         type: 'warning',
-        reason: `${problem}. Schedules and recipes ignore it. Synchronise that clock`,
+        reason: `${problem}. Maps, schedules and recipes ignore it. Synchronise that clock`,
       });
     }
   }
@@ -198,8 +203,8 @@ class ClockPoll implements MemberClocks {
     const cause =
       this.#voters.length - silent.length < majorityOf(this.#voters.length)
         ? `${silent.join(', ')} do not tell their time`
-        : (this.refusal()?.message ?? 'the cluster has not formed yet');
-    error.message = `schedules and recipes wait for the time, because ${cause}. Check that all members are running, with schedules switched on`;
+        : 'the cluster has not formed yet';
+    error.message = `maps, schedules and recipes wait for the time, because ${cause}. Check that all members are running, with maps or schedules switched on`;
     // Do not warn before the cluster is founded, because the node itself reports a founding that takes long.
     if (this.#host.node.clusterId !== undefined) this.#host.reportTrouble({ type: 'warning', reason: error.message });
     return error;

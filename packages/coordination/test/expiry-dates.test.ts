@@ -1,0 +1,183 @@
+// Goal: keys expire by the wall clocks of a majority, also across a downtime, and one wrong clock expires nothing early. Method: three members with
+// disks and wall clocks, and a client, on a virtual clock.
+import { TestDisk } from '@paxakos/testing';
+import test from 'ava';
+import type { ClusterMaps } from '../src/index.ts';
+import type { FrozenMaps } from '../src/state/table/frozen-maps.ts';
+import { ClientCluster, collect, entryTypesAt, mapUsers } from './client-cluster.ts';
+
+const epochMs = Date.parse('2027-01-01T00:00:00Z');
+const hourMs = 3_600_000;
+
+async function datedCluster(wrongMs: Record<string, number> = {}, first: Record<string, object> = {}) {
+  const cluster = new ClientCluster();
+  const { clock, ids } = cluster;
+  const disks = new Map(ids.map((id) => [id, new TestDisk()]));
+  const views = new Map<string, { kill(): void }>();
+  const start = (id: string, options: object = {}) => {
+    const view = Object.assign(clock.view(), { wallNow: () => epochMs + clock.now + (wrongMs[id] ?? 0) });
+    views.set(id, view);
+    return cluster.start(id, { clock: view, storage: (disks.get(id) as TestDisk).storage(), ...options });
+  };
+  const kill = (id: string): void => {
+    views.get(id)?.kill();
+    cluster.kill(id);
+    disks.get(id)?.crash();
+  };
+  const goDown = async (ms: number, returning = ids): Promise<void> => {
+    for (const id of ids) kill(id);
+    await clock.pass(ms);
+    await Promise.all(returning.map((id) => start(id)));
+  };
+  const frozen = async (id = 'a'): Promise<FrozenMaps> => {
+    const reading = cluster.node(id).read((state) => state.freeze(), { consistency: 'linearizable' });
+    return ((await clock.run(reading)) as { maps: FrozenMaps }).maps;
+  };
+  await Promise.all(ids.map((id) => start(id, first[id])));
+  await clock.pass(1_000);
+  return { cluster, clock, start, kill, goDown, frozen };
+}
+
+type Maps = ClusterMaps<{ readonly config: unknown; readonly stock: number }>;
+
+/** Each call, with its result if the key `code` is absent. */
+const firstCalls: Record<string, [(maps: Maps) => Promise<unknown>, unknown]> = {
+  get: [({ stock }) => stock.get('code'), undefined],
+  getMany: [({ stock }) => stock.getMany(['code']), [undefined]],
+  getExpiry: [({ stock }) => stock.getExpiry('code'), undefined],
+  entries: [({ stock }) => stock.entries({ prefix: 'c' }), []],
+  watch: [async ({ stock }) => (await stock.watch().next()).value.key, 'lasting'],
+  transaction: [(maps) => maps.transaction(({ stock }) => stock.get('code')), undefined],
+  increment: [({ stock }) => stock.increment('code', 1, { keepTtl: true }), 1],
+  'set if absent': [({ stock }) => stock.set('code', 1, { if: 'absent' }).then(() => 'set'), 'set'],
+};
+
+for (const [user, mapsOf] of Object.entries(mapUsers)) {
+  for (const [name, [call, expected]] of Object.entries(firstCalls))
+    test(`H24: the first ${name} of a ${user} after a downtime sees no expired key`, async (t) => {
+      const { cluster, clock, goDown } = await datedCluster();
+      const before = await mapsOf(cluster);
+      await clock.run(before.stock.set('code', 7, { ttlMs: 4_000 }));
+      await clock.run(before.stock.set('lasting', 1, { ttlMs: 60_000 }));
+      await goDown(12_000);
+      const maps = user === 'client' ? before : cluster.node('c').maps;
+      t.deepEqual(await clock.run(call(maps)), expected);
+      const leftMs = (await clock.run(maps.stock.getExpiry('lasting')))?.expiresInMs as number;
+      t.true(leftMs > 40_000 && leftMs <= 48_100, `${leftMs} ms`);
+    });
+
+  for (const wrongMs of [120_000, -120_000, 2 * hourMs, -2 * hourMs])
+    for (const wrong of ['a', 'c'])
+      test(`H24: a key of a ${user} of c lives its time, although the clock of ${wrong} is ${wrongMs} ms off`, async (t) => {
+        const { cluster, clock, goDown } = await datedCluster({ [wrong]: wrongMs });
+        const { stock } = await mapsOf(cluster);
+        const setAt = clock.now;
+        await clock.run(stock.set('k', 1, { ttlMs: 10_000 }));
+        await goDown(3_000);
+        const { items } = collect(cluster.node('b').maps.stock.watch('k'));
+        await clock.until(() => items.length === 2, 20_000);
+        const livedMs = clock.now - setAt;
+        t.true(livedMs >= 10_000 && livedMs < 10_600, `${livedMs} ms`);
+      });
+}
+
+for (const stepMs of [hourMs, -hourMs])
+  test(`H24: a step of ${stepMs} ms of one clock expires nothing early, even while another member is down`, async (t) => {
+    const wrongMs = { a: 0 };
+    const { cluster, clock, goDown } = await datedCluster(wrongMs);
+    await clock.run(cluster.node('a').maps.stock.set('before', 1, { ttlMs: 20_000 }));
+    wrongMs.a = stepMs;
+    await goDown(1_000, ['a', 'b']);
+    const { stock } = cluster.node('a').maps;
+    await clock.run(stock.set('meanwhile', 1, { ttlMs: 20_000 }));
+    wrongMs.a = 0;
+    await clock.run(stock.set('after', 1, { ttlMs: 20_000 }));
+    await clock.pass(12_000);
+    t.is((await clock.run(stock.entries())).length, 3);
+    await clock.pass(9_000);
+    t.deepEqual(await clock.run(stock.entries()), []);
+  });
+
+test('H24: a key ages while its cluster has no majority', async (t) => {
+  const { cluster, clock } = await datedCluster();
+  const { stock } = cluster.node('c').maps;
+  await clock.run(stock.set('code', 7, { ttlMs: 4_000 }));
+  for (const id of ['a', 'b']) cluster.pause(id);
+  await clock.pass(6_000);
+  const reading = stock.get('code');
+  t.is((await clock.run(stock.get('code', { consistency: 'stale' })))?.value, 7, 'a stale read needs no majority');
+  for (const id of ['a', 'b']) cluster.resume(id);
+  t.is(await clock.run(reading), undefined);
+});
+
+test('H41: the maps get dates only once each member reads them, and stored keys keep their remaining time', async (t) => {
+  const { cluster, clock, start, kill, goDown, frozen } = await datedCluster({}, { b: { formatVersionMax: 9 } });
+  const { stock } = (await cluster.connect('w', 'c')).maps;
+  await clock.run(stock.set('k', 1, { ttlMs: 60_000 }));
+  t.is(await clock.run(stock.getClusterTime()), undefined);
+  await clock.pass(20_000);
+  t.is((await frozen()).format, 9);
+  for (const id of cluster.ids) kill(id);
+  await clock.pass(600_000);
+  await Promise.all(cluster.ids.map((id) => start(id)));
+  await clock.pass(3_000);
+  t.is((await frozen()).format, 10);
+  await goDown(10_000);
+  const leftMs = (await clock.run(stock.getExpiry('k')))?.expiresInMs as number;
+  t.true(leftMs > 22_000 && leftMs < 32_000, `${leftMs} ms`);
+  const time = await clock.run(stock.getClusterTime());
+  t.true(Math.abs((time?.reached as number) - epochMs - clock.now) < 50);
+});
+
+test('dates: a key costs no entry between its change and its deletion, and maps without such keys stay in format 9', async (t) => {
+  const { cluster, clock, frozen } = await datedCluster();
+  const { stock } = cluster.node('a').maps;
+  await clock.run(Promise.all([stock.set('k', 1), stock.increment('k')]));
+  t.is((await frozen()).format, 9);
+  const types = entryTypesAt(cluster, 'a');
+  await clock.run(stock.set('k', 1, { ttlMs: 8_000 }));
+  await clock.pass(10_000);
+  t.deepEqual(types, ['map/batch', 'map/expire']);
+});
+
+test('dates: a key whose entry has no time gets its date from a tick', async (t) => {
+  const { cluster, clock, goDown } = await datedCluster();
+  await clock.run(cluster.node('a').maps.stock.set('other', 1, { ttlMs: hourMs }));
+  const operations = [{ map: 'stock', key: 'k', value: Uint8Array.of(49), ttlMs: 4_000 }];
+  await clock.run(cluster.node('a').append({ id: 'x', type: 'map/transact', conditions: [], operations }));
+  await clock.pass(500);
+  await goDown(12_000);
+  t.is(await clock.run(cluster.node('a').maps.stock.get('k')), undefined);
+});
+
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  test(`ttlMs: a ${user} refuses a date at each call, and takes 20 to 25 days without a warning`, async (t) => {
+    const { cluster, clock } = await datedCluster();
+    const maps = await mapsOf(cluster);
+    const calls = (ttlMs: number) => [
+      () => maps.stock.set('k', 1, { ttlMs }),
+      () => maps.stock.increment('k', 1, { ttlMs }),
+      () => maps.transaction(({ stock }) => stock.set('k', 1, { ttlMs })),
+    ];
+    const message =
+      /ttlMs is 1798761660000, which counts as 57 years, and not as the date 2027-01-01T00:01:00.000Z: .*subtract Date/;
+    for (const call of calls(epochMs + 60_000))
+      await t.throwsAsync(clock.run(call()), { code: 'PAXAKOS_INVALID', message });
+    t.is(await clock.run(maps.stock.get('k')), undefined);
+    for (const call of calls(21.5 * 24 * hourMs)) await clock.run(call());
+    t.deepEqual(cluster.events('c', 'trouble'), []);
+  });
+
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  test(`H19: the first value of a watch of a ${user} has the change that its member has missed while it was down`, async (t) => {
+    const { cluster, clock, start, kill } = await datedCluster();
+    const before = await mapsOf(cluster);
+    await clock.run(before.config.set('switch', 'on'));
+    await clock.pass(1_000);
+    kill('c');
+    await clock.run(cluster.node('a').maps.config.set('switch', 'off'));
+    for (const id of ['a', 'b']) cluster.network.link(id, 'c').set({ delayMs: 100 });
+    await start('c');
+    const { config } = user === 'client' ? before : cluster.node('c').maps;
+    t.is((await clock.run(config.watch('switch').next())).value?.value, 'off');
+  });
