@@ -1,15 +1,15 @@
-// A map's `ttlMs` does not count down while the cluster is down. So each value also stores its expiry date by the wall clock, and `ttlMs` only
-// frees the space.
+// The libraries above a store compute dates by the clock of their own process, which may be wrong. So a value is stored with its date in the
+// cluster's time, and `DatedMap` converts that date in both directions. The key's `ttlMs` frees the space a moment after that date.
 import { createHash } from 'node:crypto';
 import { CallTimer } from './call-timer.ts';
-import { emptyPrefix } from './empty-prefix.ts';
+import { ClockOffset } from './clock-offset.ts';
 import { KeyOrder } from './key-order.ts';
 import { MapQuota } from './map-quota.ts';
 import { StoreLog } from './store-log.ts';
-import { codeOf, deleteItem, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
+import { codeOf, deleteItem, type Item, pageKeys, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
 
-/** A stored value. It counts as expired from `expiresAt` on, in Unix milliseconds. */
+/** A stored value. It counts as expired from `expiresAt` on, in Unix milliseconds by the clock of this process. */
 export interface Dated {
   readonly expiresAt?: number;
 }
@@ -18,6 +18,8 @@ export interface Found<Value> {
   readonly key: string;
   readonly value: Value;
   readonly version: number;
+  /** The offset of the clock by which the date of the value was converted. */
+  readonly offsetMs: number;
 }
 
 const dayMs = 86_400_000;
@@ -34,12 +36,12 @@ export function fittingKey(text: string): string {
   return text.slice(0, keyLengthMax - 64) + createHash('sha256').update(text, 'utf16le').digest('hex');
 }
 
-/**
- * Returns the `ttlMs` for a lifetime of `ms`. A long lifetime is rounded up to whole days, because the map would warn that a value from
- * 1.7e9 to 2^31 looks like a date in seconds.
- */
-export const ttlFor = (ms: number): number =>
-  ms > 19 * dayMs ? Math.ceil(ms / dayMs) * dayMs : Math.max(1, Math.ceil(ms));
+export const ttlFor = (ms: number): number => Math.max(1, Math.ceil(ms));
+
+const isOver = ({ expiresAt }: Dated): boolean => expiresAt !== undefined && expiresAt <= Date.now();
+
+const shifted = <Value extends Dated>(value: Value, ms: number): Value =>
+  ms === 0 || value.expiresAt === undefined ? value : { ...value, expiresAt: value.expiresAt + ms };
 
 /** Wraps a map, so that its values expire at a date, and its calls have a timeout. */
 export class DatedMap<Value extends Dated> {
@@ -47,6 +49,7 @@ export class DatedMap<Value extends Dated> {
   readonly quota: MapQuota;
   readonly log: StoreLog;
   readonly evicts: boolean;
+  readonly #offset: ClockOffset;
   readonly #timer: CallTimer;
   readonly #store: string;
   readonly #map: StoreMap;
@@ -62,14 +65,14 @@ export class DatedMap<Value extends Dated> {
     if (whenFull !== 'reject' && whenFull !== 'evict')
       throw invalid(`${store}.whenFull`, whenFull, "pass 'evict' or 'reject'");
     this.evicts = whenFull === 'evict';
-    if (this.evicts && typeof map.getOldest !== 'function')
-      throw invalid(`${store}.whenFull`, whenFull, 'this map lacks getOldest, so upgrade paxakos');
     this.log = new StoreLog(store);
     this.#store = store;
     this.#map = map;
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
     this.#timer = new CallTimer(this.#timeoutMs);
-    this.quota = new MapQuota(store, map, this.log, this.evicts, this.#timeoutMs, () => this.#timer.renew());
+    this.#offset = new ClockOffset(map);
+    const isLive = ({ value }: Item): boolean => !isOver(shifted(Object(value), -this.#offset.ms));
+    this.quota = new MapQuota({ store, map, log: this.log, evicts: this.evicts, isLive });
   }
 
   /**
@@ -110,21 +113,32 @@ export class DatedMap<Value extends Dated> {
   async get(key: string, signal: AbortSignal): Promise<Found<Value> | undefined> {
     const queued = this.order.after(key);
     if (queued !== undefined) await queued;
-    return this.#live(await this.#map.get(key, { signal }));
+    return this.#live(await this.#map.get(key, { signal }), signal);
   }
 
-  /** Stores a value, and resolves to its version. If the value has already expired, it deletes the key instead, and resolves to 0. */
+  /** Returns true if an item that was read earlier has not expired, and the clock has not stepped since. */
+  isStillLive({ value, offsetMs }: Found<Value>): boolean {
+    return this.#offset.isKnown && offsetMs === this.#offset.ms && !isOver(value);
+  }
+
+  /** Stores a value, and resolves to its item. If the value has already expired, it deletes the key instead, and the item has the version 0. */
   async set(
     key: string,
     value: Value,
     signal: AbortSignal,
     condition: { if?: number | undefined } = {},
-  ): Promise<number> {
+  ): Promise<Found<Value>> {
     const leftMs = (value.expiresAt ?? Number.POSITIVE_INFINITY) - Date.now();
-    if (leftMs <= 0) return this.#map.delete(key, { ...condition, signal }).then(() => 0);
-    const ttl = leftMs <= lifetimeMsMax && { ttlMs: ttlFor(leftMs) };
-    const write = (): Promise<{ version: number }> => this.#map.set(key, value, { ...condition, ...ttl, signal });
-    return (await this.quota.write({ key, value }, write, signal)).version;
+    if (leftMs <= 0) {
+      await this.#map.delete(key, { ...condition, signal });
+      return { key, value, version: 0, offsetMs: this.#offset.ms };
+    }
+    if (value.expiresAt !== undefined) await this.#offset.update(signal);
+    const offsetMs = this.#offset.ms;
+    const options = { ...condition, ...(leftMs <= lifetimeMsMax && { ttlMs: ttlFor(leftMs) }), signal };
+    const write = (): Promise<{ version: number }> => this.#map.set(key, shifted(value, offsetMs), options);
+    const { version } = await this.quota.write({ key, value }, write, signal);
+    return { key, value, version, offsetMs };
   }
 
   /**
@@ -137,14 +151,14 @@ export class DatedMap<Value extends Dated> {
     signal: AbortSignal,
     known?: Found<Value>,
   ): Promise<{ readonly former: Value | undefined; readonly found: Found<Value> | undefined }> {
-    for (let guess = this.#live(known); ; guess = undefined) {
+    for (let guess = known && this.isStillLive(known) ? known : undefined; ; guess = undefined) {
       const item = guess ?? (await this.#map.get(key, { signal }));
-      const found = this.#live(item);
+      const found = guess ?? (await this.#live(item, signal));
       const [former, value] = [found?.value, change(found?.value)];
       if (value === former) return { former, found };
       try {
-        const version = await this.set(key, value ?? ({ expiresAt: 0 } as Value), signal, { if: item?.version });
-        return { former, found: value && { key, value, version } };
+        const stored = await this.set(key, value ?? ({ expiresAt: 0 } as Value), signal, { if: item?.version });
+        return { former, found: value && stored };
       } catch (error) {
         if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
       }
@@ -153,7 +167,7 @@ export class DatedMap<Value extends Dated> {
 
   /** Deletes a key, and resolves to true if it had a live value. Unlike `update`, it ends even if other processes keep writing the key. */
   async remove(key: string, signal: AbortSignal): Promise<boolean> {
-    const found = this.#live(await this.#map.get(key, { signal }));
+    const found = await this.#live(await this.#map.get(key, { signal }), signal);
     if (found === undefined) return false;
     if (await deleteItem(this.#map, found, signal)) return true;
     // Another process has changed the key, so delete it without a condition. A deletion does not tell whether it has found a value. So a deletion
@@ -176,10 +190,12 @@ export class DatedMap<Value extends Dated> {
       const range: { prefix: string; after: string } = { prefix, after };
       const items = await this.call(async (signal) => {
         await earlier;
-        return this.#map.entries({ ...range, limit: pageKeys, signal });
+        const page = await this.#map.entries({ ...range, limit: pageKeys, signal });
+        if (page.length > 0) await this.#offset.update(signal);
+        return page;
       }, expected);
       for (const item of items) {
-        const found = this.#live(item);
+        const found = this.#converted(item);
         if (found !== undefined) yield found;
       }
       after = items[pageKeys - 1]?.key;
@@ -198,55 +214,40 @@ export class DatedMap<Value extends Dated> {
     });
   }
 
-  /** Deletes all keys with a prefix. A key that another process writes meanwhile may stay, because that write counts as later. */
-  clear(prefix: string): Promise<void> {
-    return this.#changeAll(prefix, (signal) => this.#map.delete({ prefix }, { signal }));
+  /** Deletes all keys with a prefix. A key that another process writes meanwhile may stay, but only if it was deleted before that write. */
+  async clear(prefix: string): Promise<void> {
+    await this.call((signal) => this.order.all(() => this.#deletePrefix(prefix, signal)));
   }
 
-  /** Works like `clear`, but also deletes the keys that are written meanwhile. Sessions need that, because a touch must not save a session. */
-  empty(prefix: string): Promise<void> {
-    return this.#changeAll(prefix, (signal) => emptyPrefix(this.#map, prefix, signal));
-  }
-
-  async #changeAll(prefix: string, change: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
-    await this.call((signal) => this.order.all(() => this.#whileAnswering(prefix, signal, change)));
-  }
-
-  /**
-   * Runs a change of all keys with a prefix. That can take longer than the timeout, so this method polls the cluster with reads meanwhile,
-   * and each answer restarts the timeout.
-   */
-  async #whileAnswering(
-    prefix: string,
-    signal: AbortSignal,
-    change: (signal: AbortSignal) => Promise<unknown>,
-  ): Promise<void> {
-    // Poll with `getExpiry`, because a replica may answer `get` from its cache, without asking the cluster. If a member is too old for `getExpiry`,
-    // there is no such cache, so `get` works.
-    const get = (): Promise<unknown> => this.#map.get(prefix, { signal });
-    const unlessTooOld = (error: unknown): Promise<unknown> =>
-      codeOf(error) === 'PAXAKOS_UPGRADE' ? get() : Promise.reject(error);
+  /** The deletion can take longer than the timeout, so this method polls the cluster meanwhile, and each answer restarts the timeout. */
+  async #deletePrefix(prefix: string, signal: AbortSignal): Promise<void> {
+    // Poll with `getExpiry`, because a replica may answer `get` from its cache, without asking the cluster.
     const ask = (): void =>
-      void (this.#map.getExpiry?.(prefix, { signal }).catch(unlessTooOld) ?? get()).then(
+      void this.#map.getExpiry(prefix, { signal }).then(
         () => this.#timer.renew(),
         () => {},
       );
     const timer = setInterval(ask, Math.ceil(this.#timer.stepMs / 2));
     try {
-      await change(signal);
+      await this.#map.delete({ prefix }, { signal });
     } finally {
       clearInterval(timer);
     }
   }
 
-  #live(item: Item | undefined): Found<Value> | undefined {
+  #live(item: Item | undefined, signal: AbortSignal): Found<Value> | undefined | Promise<Found<Value> | undefined> {
     if (item === undefined) return undefined;
-    if (typeof item.value !== 'object' || item.value === null)
-      throw invalid(
-        `${this.#store}: a value of its map`,
-        item.value,
-        'give the store a map of its own, without a schema',
-      );
-    return isOver(item) ? undefined : (item as Found<Value>);
+    const isDated = (item.value as Dated | null)?.expiresAt !== undefined;
+    const measuring = isDated ? this.#offset.update(signal) : undefined;
+    return measuring === undefined ? this.#converted(item) : measuring.then(() => this.#converted(item));
+  }
+
+  /** Returns an item with its date by the clock of this process, or `undefined` if it has expired. */
+  #converted({ key, value: stored, version }: Item): Found<Value> | undefined {
+    if (typeof stored !== 'object' || stored === null)
+      throw invalid(`${this.#store}: a value of its map`, stored, 'give the store a map of its own, without a schema');
+    const offsetMs = this.#offset.ms;
+    const value = shifted(stored as Value, -offsetMs);
+    return isOver(value) ? undefined : { key, value, version, offsetMs };
   }
 }

@@ -1,5 +1,4 @@
-import type { Amount, ExpirySweep } from './expiry-sweep.ts';
-import { bytesOf, deleteItem, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
+import { bytesOf, deleteItem, type Item, pageKeys, type StoreMap, type Use } from './store-map.ts';
 
 /** What a write would add to its map. */
 export interface Growth {
@@ -9,11 +8,10 @@ export interface Growth {
   readonly needs?: string;
 }
 
-interface Use {
-  readonly keyCount: number;
-  readonly keysMax: number;
+/** A number of keys, and their size. */
+interface Amount {
+  readonly keys: number;
   readonly bytes: number;
-  readonly bytesMax: number;
 }
 
 interface RefusedWrite {
@@ -48,15 +46,12 @@ const batchShareMin = 0.01;
 /** What `Eviction` needs from the store whose map it frees. */
 export interface EvictionParts {
   readonly map: StoreMap;
-  readonly sweep: ExpirySweep;
-  /** A batch scans for expired values for at most this many milliseconds, because its writes wait meanwhile. */
-  readonly scanMsMax: number;
-  /** Called with the number of unexpired values that a batch has evicted. */
-  readonly onEvicted: (count: number) => void;
+  /** Called with the items that a batch has deleted. */
+  readonly onEvicted: (items: readonly Item[]) => void;
 }
 
 /**
- * Frees space in a full map. It deletes expired values first, and then the least recently written keys. Refused writes that wait at the same time
+ * Frees space in a full map by deleting the least recently written keys. Refused writes that wait at the same time
  * share one batch, and batches run one at a time. Sizes are estimates: if a batch frees too little, the write is refused again, and joins the
  * next batch.
  */
@@ -94,11 +89,11 @@ export class Eviction {
   }
 
   async #run(batch: Batch): Promise<BatchResult> {
-    const { map, scanMsMax, sweep } = this.#parts;
+    const { map } = this.#parts;
     // Go on without the limits if they cannot be read, because `authorize` may forbid that. Any other error is not
     // lost: the next read fails with it again.
-    const reads = [map.getLimits?.({ signal: batch.signal }), map.getSharedLimits?.({ signal: batch.signal })];
-    const [use, shared] = (await Promise.all(reads.map(async (read) => read?.catch(() => {})))) as (Use | undefined)[];
+    const reads = [map.getLimits({ signal: batch.signal }), map.getSharedLimits({ signal: batch.signal })];
+    const [use, shared] = await Promise.all(reads.map((read) => read.catch(() => undefined)));
     this.#next = undefined;
     const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
@@ -113,18 +108,14 @@ export class Eviction {
     // The writes fit now, because an earlier batch has freed enough meanwhile. If that estimate is wrong, they are
     // refused again, and the next batch evicts.
     if (keys <= 0 && bytes <= 0 && writes.every(({ isFirst }) => isFirst)) return { hasFreed: true, bytesMax };
-    const wanted = { keys: Math.max(keys, 1), bytes };
-    const keysMin = Math.floor(keyCount * batchShareMin);
+    const wanted = { keys: Math.max(keys, 1, Math.floor(keyCount * batchShareMin)), bytes };
     const kept = new Set(writes.flatMap(({ growth }) => [growth.key, growth.needs]));
-    const count = bytes > 0 ? batchKeysMax : Math.min(batchKeysMax, Math.max(wanted.keys, keysMin));
-    const oldest = (await map.getOldest?.(count + Math.min(batchKeysMax, kept.size), { signal })) ?? [];
-    const freed = await sweep.free(wanted, signal, scanMsMax, oldest);
-    if (freed.keys >= wanted.keys && freed.bytes >= bytes) return { hasFreed: true, bytesMax };
-    const live = oldest.filter((item) => !kept.has(item.key) && !isOver(item));
-    const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - freed.bytes };
-    const victims = firstItems(live, rest);
+    const count = bytes > 0 ? batchKeysMax : Math.min(batchKeysMax, wanted.keys);
+    const oldest = await map.getOldest(count + Math.min(batchKeysMax, kept.size), { signal });
+    const candidates = oldest.filter((item) => !kept.has(item.key));
+    const victims = firstItems(candidates, wanted);
     await this.#evict(victims, signal);
-    return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax };
+    return { hasFreed: victims.length > 0, bytesMax };
   }
 
   /**
@@ -149,10 +140,7 @@ export class Eviction {
   async #evict(victims: readonly Item[], signal: AbortSignal): Promise<void> {
     const { map, onEvicted } = this.#parts;
     const results = await Promise.all(victims.map((item) => deleteItem(map, item, signal)));
-    // Do not count values that are plain numbers as evictions. Each is the hit counter of a rate limit's window, and that
-    // window has its own key, which counts.
-    const { length } = victims.filter(({ value }, at) => results[at] && typeof value !== 'number');
-    if (length > 0) onEvicted(length);
+    onEvicted(victims.filter((_, at) => results[at]));
   }
 }
 

@@ -1,7 +1,7 @@
 import { DatedMap, fittingKey } from './dated-map.ts';
 import { type Entry, LegacyKeys } from './legacy-keys.ts';
 import { codeOf, type StoreMap } from './store-map.ts';
-import { checkNames, invalid, type StoreOptions } from './store-options.ts';
+import { checkNames, checkNotDate, invalid, type StoreOptions } from './store-options.ts';
 
 /** The storage adapter of Keyv. */
 export interface KeyvStore {
@@ -127,6 +127,7 @@ class PaxakosKeyvStore implements KeyvStore {
     const entry = { value, ...fields, ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }) };
     const write = async (signal: AbortSignal): Promise<void> => {
       try {
+        checkNotDate('Keyv.ttl', ttl);
         await this.#map.set(mapKey, entry, signal);
       } catch (error) {
         // The new value was refused, so delete the old one, which is now stale. The application may not notice the

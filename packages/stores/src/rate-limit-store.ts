@@ -9,7 +9,7 @@ import { checkedMs, checkNames, invalid, type StoreOptions } from './store-optio
 export interface RateLimitStoreOptions extends StoreOptions {
   /**
    * The prefix of this limiter's keys, of up to 200 characters. Limiters on one map share their counts if, and only if, they have the same prefix.
-   * @defaultValue the `windowMs` and the `limit` of the limiter
+   * @defaultValue the `windowMs` and the `limit` of the limiter, and its number among the limiters of this process that have the same two
    */
   readonly prefix?: string;
 }
@@ -36,8 +36,8 @@ const lateMs = 5_000;
  */
 const mapNumbers = new WeakMap<object, number>();
 let mapCount = 0;
-/** For each map, the default prefixes that stores of this process already use. A second store with the same default prefix causes a warning. */
-const defaultPrefixes = new WeakMap<object, Set<string>>();
+/** For each map, the number of stores in this process by the settings of their limiters. */
+const storesBySettings = new WeakMap<object, Map<string, number>>();
 /** A store caches the current window of at most this many visitors, and then drops the oldest. That visitor's next request reads the window again. */
 const knownWindowsMax = 16_384;
 
@@ -66,13 +66,12 @@ class PaxakosRateLimitStore implements RateLimitStore {
   init({ windowMs, limit }: Parameters<RateLimitStore['init']>[0]): void {
     this.#windowMs = checkedMs('rateLimit.windowMs', windowMs, lifetimeMsMax);
     if (this.#prefix !== undefined) return;
-    this.#prefix = typeof limit === 'number' ? `${limit}/${windowMs}` : `${windowMs}`;
-    const taken = defaultPrefixes.get(this.#map) ?? new Set();
-    if (taken.has(this.#prefix))
-      process.emitWarning(
-        `two limiters on one map have the default prefix "${this.#prefix}", so they share their counts: pass a prefix to each rateLimitStore()`,
-      );
-    defaultPrefixes.set(this.#map, taken.add(this.#prefix));
+    const settings = typeof limit === 'number' ? `${limit}/${windowMs}` : `${windowMs}`;
+    // Limiters with equal settings must count apart. Each process of a program creates them in the same order, so they get the same numbers.
+    const counts = storesBySettings.get(this.#map) ?? new Map<string, number>();
+    const number = (counts.get(settings) ?? 0) + 1;
+    storesBySettings.set(this.#map, counts.set(settings, number));
+    this.#prefix = number === 1 ? settings : `${settings} #${number}`;
   }
 
   get(key: string): ReturnType<RateLimitStore['get']> {
@@ -110,7 +109,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
    */
   async #countInKnown(key: string, signal: AbortSignal): Promise<[Found<Window>, number] | undefined> {
     const window = this.#known.get(key);
-    if (window === undefined || window.value.expiresAt <= Date.now()) return undefined;
+    if (window === undefined || !this.#windows.isStillLive(window)) return undefined;
     const adding = this.#add(window, 1, signal);
     adding.catch(() => {});
     return (await this.#versionOf(window, signal)) === window.version ? [window, await adding] : undefined;

@@ -24,7 +24,15 @@ export function recordOf(session: object, idleMs: number): SessionRecord {
   return { expiresAt: Number.isNaN(date) ? Date.now() + leftMs : date, cookie, data: JSON.stringify(data) };
 }
 
-export const sessionOf = ({ cookie, data }: SessionRecord): object => ({ ...JSON.parse(data), cookie: { ...cookie } });
+/** Returns the cookie with its date by the clock of this process. The stored cookie has its date by the clock of the process that wrote it. */
+function cookieOf({ cookie, expiresAt }: SessionRecord): Cookie {
+  const date = new Date(cookie.expires || Number.NaN).getTime();
+  return Number.isNaN(date) || date === expiresAt
+    ? { ...cookie }
+    : { ...cookie, expires: new Date(expiresAt).toISOString() };
+}
+
+export const sessionOf = (record: SessionRecord): object => ({ ...JSON.parse(record.data), cookie: cookieOf(record) });
 
 /**
  * Returns true if the cookies of two sessions have the same lifetime, within 100 ms. The tolerance is needed because `express-session` derives the
@@ -54,7 +62,7 @@ export function touched(stored: SessionRecord, given: SessionRecord, loaded: Ses
  * `given`, so that any difference in lifetime counts as the other request's change.
  */
 export const presumedRead = (stored: SessionRecord, given: SessionRecord): SessionRecord =>
-  (given.cookie.originalExpires ?? null) === (stored.cookie.expires ?? null) ? stored : given;
+  (given.cookie.originalExpires ?? null) === (cookieOf(stored).expires ?? null) ? stored : given;
 
 /** Returns the generation of a session. To regenerate a session, `@fastify/session` keeps its key, and changes only the generation. */
 export function generationOf({ data }: SessionRecord, id: string): string {

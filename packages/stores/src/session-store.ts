@@ -86,7 +86,7 @@ class Sessions {
       const found =
         isTouch || loaded
           ? (await this.map.update(key, change, signal, loaded?.found)).found
-          : { key, value: given, version: await this.map.set(key, given, signal) };
+          : await this.map.set(key, given, signal);
       if (!isTouch) this.loaded.set(session, { id, record: given, found });
     });
   }
@@ -172,7 +172,7 @@ function callsOf(sessions: Sessions): SessionStore {
         sessions.all().then(({ length }) => length),
         callback,
       ),
-    clear: (callback) => answer(sessions.map.empty(prefix), callback as Callback),
+    clear: (callback) => answer(sessions.map.clear(prefix), callback as Callback),
   };
 }
 

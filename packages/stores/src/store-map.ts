@@ -4,6 +4,14 @@ export interface Item {
   readonly version: number;
 }
 
+/** The limits of a map or of all maps, and their use. */
+export interface Use {
+  readonly keyCount: number;
+  readonly keysMax: number;
+  readonly bytes: number;
+  readonly bytesMax: number;
+}
+
 interface Abortable {
   readonly signal: AbortSignal;
 }
@@ -20,22 +28,17 @@ export interface StoreMap {
   increment(key: string, by: number, options: Abortable & { ttlMs: number; keepTtl: boolean }): Promise<number>;
   delete(keys: { readonly prefix: string }, options: Abortable): Promise<number>;
   delete(key: string, options: Abortable & { if?: number | undefined }): Promise<void>;
-  getLimits?(options: Abortable): Promise<object | undefined>;
-  getSharedLimits?(options: Abortable): Promise<object>;
-  setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
-  setDefaultLimits?(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;
-  getOldest?(count: number, options: Abortable): Promise<readonly Item[]>;
-  getExpiry?(key: string, options: Abortable): Promise<{ readonly expiresInMs?: number } | undefined>;
-  countEvictions?(count: number): void;
+  getLimits(options: Abortable): Promise<Use | undefined>;
+  getSharedLimits(options: Abortable): Promise<Use>;
+  setDefaultLimits(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;
+  getOldest(count: number, options: Abortable): Promise<readonly Item[]>;
+  getExpiry(key: string, options: Abortable): Promise<unknown>;
+  getClusterTime(options: Abortable): Promise<{ readonly reached: number; readonly ceiling: number } | undefined>;
+  countEvictions(count: number): void;
 }
 
 /** A store lists its map in pages of this many keys. */
 export const pageKeys = 256;
-
-/** Returns the expiry date of a stored value, in Unix milliseconds. */
-export const expiryOf = (value: unknown): number | undefined => (value as { expiresAt?: number } | null)?.expiresAt;
-
-export const isOver = ({ value }: Item): boolean => (expiryOf(value) ?? Number.POSITIVE_INFINITY) <= Date.now();
 
 /** Estimates the bytes that a key and its value add to the map's quota, assuming the default codec. */
 export function bytesOf({ key, value }: Pick<Item, 'key' | 'value'>): number {

@@ -8,8 +8,8 @@ export interface StoreOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * With `'evict'`, a write to a full map deletes expired values, and then the keys of this map that were changed longest ago. With
-   * `'reject'`, it fails with `PAXAKOS_MAP_FULL`.
+   * With `'evict'`, a write to a full map deletes the keys of this map that were changed longest ago. With `'reject'`, it
+   * fails with `PAXAKOS_MAP_FULL`.
    * @defaultValue `'reject'`
    */
   readonly whenFull?: 'reject' | 'evict';
@@ -35,4 +35,13 @@ export function checkNames(store: string, options: unknown, own: readonly string
 export function checkedMs(option: string, ms: unknown, max: number): number {
   if (typeof ms === 'number' && ms >= 1 && ms <= max) return Math.ceil(ms);
   throw invalid(option, ms, `pass a number of milliseconds from 1 to ${max}`);
+}
+
+const yearMs = 365 * 86_400_000;
+
+/** Refuses a duration that is a date from 2023 to 2049, as the maps do. A whole number of years counts as a duration. */
+export function checkNotDate(option: string, ms: number | undefined): void {
+  if (ms === undefined || !(ms > 1.7e12 && ms < 2.5e12) || ms % yearMs === 0) return;
+  const doubt = `counts as ${Math.round(ms / yearMs)} years, and not as the date ${new Date(ms).toISOString()}`;
+  throw invalid(option, ms, `it ${doubt}: for that date, subtract Date.now()`);
 }

@@ -8,6 +8,9 @@ import { patient, replacing, startMaps, visit, wallClock } from './store-cluster
 
 test.serial('a request reads once, and writes once for its count and once for its session', async (t) => {
   const [{ map, other, node }, clock] = [await startMaps(t), wallClock(t)];
+  // The monotonic clock follows, so that the stores see no step of the wall clock.
+  performance.now = () => clock.ms;
+  t.teardown(() => void Reflect.deleteProperty(performance, 'now'));
   let [reads, entries] = [0, 0];
   const counted = (each: StoreMap): StoreMap =>
     replacing(each, { get: (...args: Parameters<StoreMap['get']>) => ++reads && each.get(...args) });

@@ -5,7 +5,6 @@ import test from 'ava';
 import { createCache } from 'cache-manager';
 import session from 'express-session';
 import { Keyv } from 'keyv';
-import { CallTimer } from '../src/call-timer.ts';
 import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
 import { MapQuota } from '../src/map-quota.ts';
 import { StoreLog } from '../src/store-log.ts';
@@ -96,19 +95,23 @@ test.serial('keyvStore: evicts nothing if other maps alone have all the keys of 
 
 for (const [call, evicts, aborted] of [
   ['setDefaultLimits', false, 0],
-  ['entries', false, 0],
-  ['delete', false, 0],
   ['getOldest', true, 1],
 ] as const)
   test.serial(`a write survives the timeout of another write with which it shares a call of ${call}`, async (t) => {
     const [{ map }, pause] = [await startMaps(t), gate()];
     await map.setLimits({ keysMax: 1 });
-    await map.set('expired', { expiresAt: 1 });
+    if (evicts) await map.set('old', {});
     async function paused(...args: unknown[]): Promise<unknown> {
       await pause.wait();
       return Reflect.apply(map[call], map, args);
     }
-    const quota = new MapQuota('store', replacing(map, { [call]: paused }), new StoreLog('store'), evicts, 600_000);
+    const quota = new MapQuota({
+      store: 'store',
+      map: replacing(map, { [call]: paused }),
+      log: new StoreLog('store'),
+      evicts,
+      isLive: () => true,
+    });
     const aborts = [new AbortController(), new AbortController()];
     const writes = aborts.map(({ signal }) =>
       quota.write({ key: 'k', value: 1 }, () => map.set('k', 1, { signal }), signal),
@@ -182,7 +185,6 @@ function watched(map: Awaited<ReturnType<typeof startMaps>>['map']) {
   return { counts, map: replacing(map, calls) };
 }
 
-// The clock of the map's `ttlMs` stands still during a downtime, and the wall clock does not.
 for (const [kind, liveMs] of Object.entries({ permanent: undefined, 'long-lived': 24 * hourMs }))
   test.serial(`keyvStore: after a downtime, expired values go before older ${kind} ones`, async (t) => {
     const [{ map }, clock] = [await startMaps(t), wallClock(t)];
@@ -192,77 +194,17 @@ for (const [kind, liveMs] of Object.entries({ permanent: undefined, 'long-lived'
     const fill = (keys: string[], ttl?: number) => Promise.all(keys.map((key) => store.set(key, 1, ttl)));
     const live = numbered('a', 500);
     await fill(live, liveMs);
-    await Promise.all([fill(numbered('b', 100), hourMs), fill(numbered('z', 100), hourMs + 30_000)]);
-    clock.ms += hourMs;
+    await Promise.all([fill(numbered('b', 100), hourMs), fill(numbered('z', 100), 3 * hourMs)]);
+    clock.ms += 2 * hourMs;
     await fill(numbered('c', 100));
     t.is((await store.getMany(numbered('z', 100))).filter(Boolean).length, 100);
-    // These values expire between two scans.
-    clock.ms += 30_000;
+    clock.ms += 2 * hourMs;
     await fill(numbered('d', 100));
     t.is((await store.getMany(live)).filter(Boolean).length, 500);
     t.is(counts.evictions, 0);
     await store.set('e', 1);
-    t.deepEqual(counts, { pages: 3, evictions: 7 });
+    t.deepEqual(counts, { pages: 0, evictions: 7 });
   });
-
-test.serial('keyvStore: without a downtime, an eviction does not scan the map', async (t) => {
-  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
-  await map.setLimits({ keysMax: 3 });
-  const { counts, map: seen } = watched(map);
-  const store = keyvStore(seen, evicting);
-  for (const key of 'abcdef') await store.set(key, 1, hourMs);
-  t.deepEqual(counts, { pages: 0, evictions: 3 });
-  // A map without dates is scanned once, because another process may have written some.
-  await store.clear();
-  const permanent = keyvStore(seen, evicting);
-  for (const key of 'abcdef') {
-    await permanent.set(key, 1);
-    clock.ms += hourMs;
-  }
-  t.deepEqual(counts, { pages: 1, evictions: 6 });
-});
-
-test.serial('keyvStore: a write does not wait for the end of a long scan', async (t) => {
-  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
-  await map.setLimits({ keysMax: 600 });
-  let pages = 0;
-  function entries(options: object) {
-    pages += 1;
-    clock.ms += patient.timeoutMs / 4;
-    return map.entries(options);
-  }
-  const store = keyvStore(replacing(map, { entries }), evicting);
-  await Promise.all(numbered('a', 600).map((key) => store.set(key, 1)));
-  await store.set('b', 1);
-  t.is(pages, 1);
-});
-
-test.serial(
-  'keyvStore: each step of a sweep restarts the timeout of an evicting write, and deletes at most 1,024 values',
-  async (t) => {
-    const [{ map }, clock] = [await startMaps(t), wallClock(t)];
-    await map.setLimits({ keysMax: 1_100 });
-    const store = keyvStore(map, evicting);
-    await store.set('a', 1);
-    await Promise.all(numbered('b', 1_099).map((key) => store.set(key, 1, hourMs)));
-    clock.ms += hourMs - 30_000;
-    let renewals = 0;
-    const renew = Object.getOwnPropertyDescriptor(CallTimer.prototype, 'renew') as PropertyDescriptor;
-    CallTimer.prototype.renew = () => {
-      renewals += 1;
-    };
-    t.teardown(() => void Object.defineProperty(CallTimer.prototype, 'renew', renew));
-    await store.set('c', 1);
-    // One question about the oldest date, and five pages.
-    t.is(renewals, 6);
-    const { length } = await map.entries();
-    await Promise.all(numbered('d', 1_100 - length).map((key) => store.set(key, 1)));
-    clock.ms += 30_000;
-    await store.set('e', 1);
-    // Of the 1,024 oldest candidates, the first eviction has already deleted 10.
-    t.deepEqual([renewals, (await map.entries()).length], [7, 1_100 - 1_014 + 1]);
-  },
-);
 
 test.serial('evictions of live sessions and windows are counted, and get one warning in an hour', async (t) => {
   const [{ map, other }, clock, warnings] = [await startMaps(t), wallClock(t), warningsOf(t)];

@@ -1,5 +1,4 @@
 // Goal: a store limits its map, and a request gets a quick 503 if that map is full or the majority is gone.
-import { once } from 'node:events';
 import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { isPaxakosError } from '@paxakos/core';
 import { isVerifying } from '@paxakos/testing';
@@ -37,18 +36,10 @@ test.serial('after a downtime, values that have ended make room, and the others 
   const fill = (name: string, ttl?: number) =>
     Promise.all(Array.from({ length: 300 }, (_, at) => store.set(`${name}${at}`, at, ttl)));
   await Promise.all([fill('a'), fill('b', 3_600_000)]);
-  clock.ms += 3_600_000;
+  clock.ms += 7_200_000;
   await fill('c');
   t.deepEqual(await store.getMany(['a0', 'a299', 'c0', 'c299']), [0, 299, 0, 299]);
   await t.throwsAsync(store.set('d', 1), { code: 'PAXAKOS_MAP_FULL' });
-});
-
-test.serial('a store works beside a member that is too old for a limit, and warns', async (t) => {
-  const store = keyvStore((await startMaps(t, ['a'], { formatVersionMax: 7 })).map, patient);
-  const warned = once(process, 'warning');
-  await store.set('k', 1);
-  t.is(await store.get('k'), 1);
-  t.regex(String((await warned)[0]), /keyvStore cannot limit its map.*too old/);
 });
 
 test.serial('without a majority, each store fails after its timeoutMs, and works again afterwards', async (t) => {

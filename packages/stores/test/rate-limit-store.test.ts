@@ -1,12 +1,11 @@
 // Goal: limiters keep one exact count in a window that ends at its date. Method: the real library, and stores that share a map.
-import { setImmediate as turn } from 'node:timers/promises';
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import { rateLimitStore, type StoreMap } from '../src/index.ts';
 import { libraries } from './libraries.ts';
-import { patient, startMaps, visit, wallClock, warningsOf } from './store-cluster.ts';
+import { patient, replacing, startMaps, visit, wallClock, warningsOf } from './store-cluster.ts';
 
 function storeOf(map: StoreMap, options = {}) {
   const store = rateLimitStore(map, { ...patient, ...options });
@@ -16,7 +15,7 @@ function storeOf(map: StoreMap, options = {}) {
 
 test.serial('rateLimitStore: each hit gets its own number and the same resetTime, in each window', async (t) => {
   const [{ map }, clock] = [await startMaps(t), wallClock(t)];
-  const stores = [storeOf(map), storeOf(map), storeOf(map)];
+  const stores = [1, 2, 3].map(() => storeOf(map, { prefix: 'shared' }));
   for (const _ of [1, 2]) {
     const hits = await Promise.all(
       stores.flatMap((store) => Array.from({ length: 100 }, () => store.increment('ada'))),
@@ -95,24 +94,20 @@ test.serial('rateLimitStore: a known window ends with a reset or a deletion by a
 });
 
 test.serial(
-  'rateLimitStore: two limiters with the same default prefix get a warning, and keep their keys',
+  'rateLimitStore: two limiters with equal settings count apart, and each shares its count with other processes',
   async (t) => {
-    const [{ map, other }, warnings] = [await startMaps(t), warningsOf(t)];
-    const limiter = async (of: StoreMap, limit: number | (() => number), options = {}): Promise<number> => {
-      const store = rateLimitStore(of, { ...patient, ...options });
-      rateLimit({ windowMs: 900_000, limit, store });
-      await store.increment('k');
-      await turn();
-      return warnings.length;
-    };
-    t.deepEqual(
-      [await limiter(map, 5), await limiter(map, 6), await limiter(other, 5), await limiter(map, () => 5)],
-      [0, 0, 0, 0],
-    );
-    t.deepEqual([await limiter(map, 5, { prefix: 'a' }), await limiter(map, 5, { prefix: 'a' })], [0, 0]);
-    t.deepEqual([await limiter(map, 5), await limiter(map, () => 6)], [1, 2]);
-    t.regex(warnings.join(), /"5\/900000".*pass a prefix.*"900000"/);
-    t.truthy(await map.get('rate "5/900000":k'));
+    const { map } = await startMaps(t);
+    function program(of: StoreMap) {
+      const [login, search] = [rateLimitStore(of, patient), rateLimitStore(of, patient)];
+      for (const store of [login, search]) rateLimit({ windowMs: 900_000, limit: 5, store });
+      return { login, search };
+    }
+    const [one, other] = [program(map), program(replacing(map, {}))];
+    for (const { login } of [one, other, one]) await login.increment('k');
+    t.like(await other.search.increment('k'), { totalHits: 1 });
+    await one.search.resetKey('k');
+    t.like(await other.login.increment('k'), { totalHits: 4 });
+    t.truthy(await map.get('rate "5/900000":k'), 'the first limiter keeps its stored keys');
   },
 );
 

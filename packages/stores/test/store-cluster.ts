@@ -11,7 +11,7 @@ import type { StoreMap } from '../src/index.ts';
 export const patient = { timeoutMs: 600_000 };
 
 /** Starts members in this process. */
-export async function startMaps(t: ExecutionContext, ids = ['a'], options = {}) {
+export async function startMaps(t: ExecutionContext, ids = ['a'], optionsOf = (_id: string): object => ({})) {
   const network = memoryNetwork();
   const members = ids.map((id) => ({ id }));
   const start = (id: string) =>
@@ -21,14 +21,14 @@ export async function startMaps(t: ExecutionContext, ids = ['a'], options = {}) 
       state: coordinated(),
       transport: network.transport(id),
       storage: volatileStorage(),
-      ...options,
+      ...optionsOf(id),
     })
       .with(maps({ one: true, other: true }))
       .start();
   const nodes = await Promise.all(ids.map(start));
   t.teardown(() => Promise.all(nodes.map((node) => node.stop())));
   const node = nodes[0] as (typeof nodes)[number];
-  return { map: node.maps.one, other: node.maps.other, network, node };
+  return { map: node.maps.one, other: node.maps.other, network, node, nodes };
 }
 
 /** Moves the wall clock, and no timer. Tests that call it must be serial. */
