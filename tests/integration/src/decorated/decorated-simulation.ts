@@ -35,6 +35,7 @@ export async function decoratedSimulation(chosen?: Workload | readonly Workload[
     state(founders, window) {
       run = new DecoratedRun();
       wallClocks.msOf = () => run.worldMs();
+      wallClocks.isReplaced = false;
       return decoratedFactory(founders, window) as never;
     },
     invariant: (state) => run.checkState(state as DecoratedState),

@@ -49,7 +49,7 @@ class MapWatches implements WorkloadRun {
     const prefix = random.pick(['', 'a/', 'a/1']);
     const start = random.pick(['current', 'after', 'reset'] as const);
     const after = start === 'after' ? random.pick(history.versionsFrom(0)) : undefined;
-    const watch: Watch = { prefix, after, from: start === 'reset' ? history.version : 0, yielded: '' };
+    const watch: Watch = { prefix, after, from: start === 'after' ? 0 : history.version, yielded: '' };
     const add = (changes: readonly KeyChange<Unique>[]): void => {
       watch.yielded += textOf(changes);
       const isRight = this.#expectations(watch).some((expected) => expected.startsWith(watch.yielded));

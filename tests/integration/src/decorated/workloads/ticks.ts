@@ -225,6 +225,7 @@ export const ticks: Workload<Apis> = {
   create: () => {
     const run = new Ticks();
     wallClocks.msOf = (id) => run.wallMsOf(id);
+    wallClocks.isReplaced = true;
     return run;
   },
 };

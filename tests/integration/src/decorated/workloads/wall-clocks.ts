@@ -1,7 +1,7 @@
 import { schedules } from '@paxakos/schedules';
 
-/** The wall clock of each member in the present run. It is right, unless a workload replaces it. */
-export const wallClocks: { msOf: (id: string) => number } = { msOf: () => 0 };
+/** The wall clock of each member in the present run. It is right, unless a workload replaces it, and sets `isReplaced`. */
+export const wallClocks: { msOf: (id: string) => number; isReplaced: boolean } = { msOf: () => 0, isReplaced: false };
 
 export const simulatedSchedules: ReturnType<typeof schedules> = {
   ...schedules(),
