@@ -14,8 +14,8 @@ const value = Uint8Array.of(49);
 const limits = (keysMax: number, bytesMax = 0): MapCall => ({ ...none, step: { kind: 'limits', keysMax, bytesMax } });
 const apply = (table: MapTable, entry: { readonly type: string; readonly [field: string]: unknown }): unknown =>
   table.handlers[entry.type as 'map/batch'](entry as never, {} as never);
-const call = (table: MapTable, one: MapCall): string | undefined =>
-  decodeOutcomes(apply(table, { type: 'map/batch', bytes: encodeBatch([one]) }))[0]?.type;
+const call = (table: MapTable, one: MapCall, version = 9): string | undefined =>
+  decodeOutcomes(apply(table, { type: 'map/batch', bytes: encodeBatch([one]).with(0, version) }))[0]?.type;
 const change = (table: MapTable, ...operations: CallOperation[]) => call(table, { conditions: [], operations });
 const textOf = (frozen: FrozenMaps): string => new TextDecoder().decode(jsonCodec.encode(frozen));
 const restored = (table: MapTable): MapTable =>
@@ -64,7 +64,8 @@ test('pages: a restored table has the same pages as one that never stopped, and 
 test('limits: the maps of the library have room of their own only from format 4 on, and the limits outlast a snapshot', (t) => {
   let table = new MapTable();
   const large = new Uint8Array(2 ** 20 - 40);
-  const put = (map: string, key: number) => change(table, { map, key: `${key}`, value: large });
+  const put = (map: string, key: number) =>
+    call(table, { conditions: [], operations: [{ map, key: `${key}`, value: large }] }, 2);
   for (let key = 0; key < 64; key += 1) put('m', key);
   t.deepEqual([put('m', 64), put('paxakos/s', 0)], ['full', 'full']);
   t.is(call(table, limits(0)), 'committed');
@@ -80,7 +81,7 @@ test('limits: the maps of the library have room of their own only from format 4 
 test('keepTtl: an entry of an older format cannot use it, because older members would disagree', (t) => {
   const table = new MapTable();
   const kept = { map: 'm', key: 'k', value, keepTtl: true };
-  change(table, { map: 'm', key: 'k', value, ttlMs: 5 });
+  call(table, { conditions: [], operations: [{ map: 'm', key: 'k', value, ttlMs: 5 }] }, 2);
   const bytes = encodeBatch([{ conditions: [], operations: [kept] }]);
   apply(table, { type: 'map/batch', bytes: Uint8Array.of(3, ...bytes.subarray(1)) });
   t.is(table.version, 1);

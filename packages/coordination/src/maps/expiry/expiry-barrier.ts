@@ -4,6 +4,7 @@ import { pause, unlessAborted } from '@paxakos/core/plugin-kit';
 import { type ClientService, untilReady } from '@paxakos/link';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import type { BatchCall } from '../../state/entries/map-batch.ts';
 import { jobsMap, type MapCall } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
@@ -16,16 +17,20 @@ const lateMsMax = 500;
 const lookMs = 20;
 const waitMsMax = 30_000;
 
+const isJob = ({ map }: KeyAddress): boolean => map === jobsMap;
+
 const isOfJobs = ({ conditions, operations, step }: MapCall): boolean =>
-  step?.kind !== 'increment' &&
-  step?.kind !== 'prefix' &&
-  [conditions, operations].flat().every(({ map }) => map === jobsMap);
+  step?.kind !== 'increment' && step?.kind !== 'prefix' && operations.every(isJob) && conditions.every(isJob);
 
 const hasTtl = ({ operations, step }: MapCall): boolean =>
   (step?.kind === 'increment' && step.ttlMs !== undefined) || operations.some(({ ttlMs }) => ttlMs !== undefined);
 
-const dependsOnKeys = ({ conditions, operations, step }: MapCall): boolean =>
-  conditions.length > 0 || step?.kind === 'increment' || operations.some(({ keepTtl }) => keepTtl);
+/** Returns true for a call that starts a time to live, or whose result depends on a key that may have expired. */
+const mayMeetExpiry = (call: BatchCall): boolean =>
+  call !== 'refused' &&
+  (call.conditions.length > 0 ||
+    call.step?.kind === 'increment' ||
+    call.operations.some(({ ttlMs, keepTtl }) => ttlMs !== undefined || keepTtl));
 
 /**
  * Holds linearizable reads and changes back while the maps contain keys that should have been deleted, as after a downtime. Only an entry of the log
@@ -130,11 +135,12 @@ export class ExpiryBarrier {
 
   /** Returns a promise if these calls must wait before they are appended. */
   before(batch: readonly BatchCall[], signal: AbortSignal | undefined): Promise<void> | undefined {
+    const { table } = this.#expirer;
+    if (table?.lifetimes.size === 0 && !batch.some(mayMeetExpiry)) return undefined;
     const calls = batch.filter((call): call is MapCall => call !== 'refused' && !isOfJobs(call));
     if (calls.length === 0) return undefined;
-    const { table } = this.#expirer;
     // A member that has been out of touch may lack an expired key, and may not know the formats of its peers.
-    const isUnsure = !this.#expirer.isInTouch && (calls.some(dependsOnKeys) || calls.some(hasTtl));
+    const isUnsure = !this.#expirer.isInTouch && calls.some(mayMeetExpiry);
     const isBehind = isUnsure || (table !== undefined && !this.#admits(table));
     if (isBehind) return this.catchUp(signal).then(() => this.#awaitTime(calls, signal));
     return this.#awaitTime(calls, signal);
@@ -146,6 +152,7 @@ export class ExpiryBarrier {
 
   /** Returns the time from which the keys of these calls age, or 0 if they need none, or if the cluster has none. */
   timeOf(batch: readonly BatchCall[]): number {
+    if (!batch.some(mayMeetExpiry)) return 0;
     // An increment without a `ttlMs` restarts the time to live that its key has.
     const mayRestart = this.#expirer.table?.lifetimes.epochMs !== undefined;
     const needsTime = (call: BatchCall): boolean =>
