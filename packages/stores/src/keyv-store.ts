@@ -28,6 +28,8 @@ class PaxakosKeyvStore implements KeyvStore {
   readonly #legacy: LegacyKeys;
   #isVersion6 = false;
   #isShared6 = false;
+  /** True if instances of Keyv with different namespaces use this store. It then cannot tell which of them calls `clear`. */
+  #isAmbiguous = false;
   /** The error listeners, one for each Keyv that uses this store. */
   readonly #listeners: ((error: Error) => void)[] = [];
   /** The namespaces of the Keyv instances that use this store, the latest first. */
@@ -50,10 +52,6 @@ class PaxakosKeyvStore implements KeyvStore {
     this.#isShared6 = this.#isVersion6;
     this.#isVersion6 = true;
     this.#offerCallsOf6(!this.#isShared6);
-    if (this.#isShared6)
-      process.emitWarning(
-        'two instances of Keyv share one keyvStore(), so clear() and iterator() mix their keys: call keyvStore(map) for each Keyv',
-      );
     return undefined;
   }
 
@@ -71,10 +69,7 @@ class PaxakosKeyvStore implements KeyvStore {
   set namespace(namespace: string | undefined) {
     if (prefixOf(namespace).length > 256) throw invalid('Keyv.namespace', namespace, 'use up to 248 characters');
     const isShared = !this.#isVersion6 && this.#listeners.length > 1;
-    if (isShared && !this.#namespaces.includes(namespace))
-      process.emitWarning(
-        'two namespaces share one keyvStore(), so clear() and iterator() of both use the later one: call keyvStore(map) for each Keyv',
-      );
+    this.#isAmbiguous ||= (isShared || this.#isShared6) && !this.#namespaces.includes(namespace);
     this.#namespaces = [...new Set([namespace, ...(isShared ? this.#namespaces : [])])];
     this.#prefix = prefixOf(namespace);
   }
@@ -160,7 +155,17 @@ class PaxakosKeyvStore implements KeyvStore {
     return (await this.#map.remove(mapKey, signal)) || wasLegacy;
   }
 
+  #checkNamespace(): void {
+    if (!this.#isAmbiguous) return;
+    const remedy =
+      'two namespaces share one keyvStore(), so clear() might empty the wrong one: call keyvStore(map) for each Keyv';
+    const error = invalid('Keyv.namespace', this.namespace, remedy);
+    this.#map.log.failure(error);
+    throw error;
+  }
+
   async clear(): Promise<void> {
+    this.#checkNamespace();
     await Promise.all([this.#map.clear(this.#prefix), this.#legacy.clear(this.#namespace6)]);
   }
 

@@ -1,5 +1,4 @@
 // Goal: the store passes the suite of Keyv, and keeps namespaces apart in the cases that this suite lacks.
-import { once } from 'node:events';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
 import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -84,15 +83,15 @@ test.serial(
   },
 );
 
-test.serial('keyvStore: two namespaces on one store keep their values, and get a warning', async (t) => {
+test.serial('keyvStore: two namespaces on one store keep their values, because clear is refused', async (t) => {
   const store = keyvStore((await startMaps(t)).map, patient);
   const one = new Keyv({ store, namespace: 'one' });
   await one.set('k', 1);
-  const warned = once(process, 'warning');
   const other = new Keyv({ store, namespace: 'other' });
   await other.set('k', 2);
+  const refusal = { code: 'PAXAKOS_INVALID', message: /call keyvStore\(map\) for each Keyv/ };
+  await t.throwsAsync(store.clear(), refusal);
   t.deepEqual([await one.get('k'), await other.get('k')], [1, 2]);
-  t.regex(String((await warned)[0]), /call keyvStore\(map\) for each Keyv/);
 });
 
 test.serial('keyvStore: Keyv 5 keeps its own has, setMany and deleteMany, which call its hooks', async (t) => {
