@@ -349,7 +349,7 @@ export class MapTable {
         versionOf: (address) => this.#recordOf(address)?.version ?? 0,
         apply: (call, rank) => this.#call(call, rank),
       });
-    return encodeOutcomes(this.lifetimes.atTime(timeOfBatch(bytes), apply));
+    return encodeOutcomes(version < datesVersion ? apply() : this.lifetimes.atTime(timeOfBatch(bytes), apply));
   }
 
   #createQueue(frozen?: FrozenQueue): TransactionQueue {
