@@ -138,6 +138,16 @@ export const snapshotMutants = [
     ['core', 'node/json-codec'],
   ),
   ...mutantsOf(
+    'packages/coordination/src/application-state/mutation-trial.ts',
+    [['H63 an undone query loses an undefined property', 'stateCodecOf(codec)', 'stateCodecOf({ ...codec })']],
+    ['paxakos', 'optional-fields'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/edits/state-copies.ts',
+    [['H63 a converted state loses an undefined property', 'stateCodecOf(codec)', 'stateCodecOf({ ...codec })', 'H63']],
+    ['paxakos', 'faults/edits'],
+  ),
+  ...mutantsOf(
     'packages/decorations/logging/src/logged-error.ts',
     [
       ['H130 a logger gets the nested values of an error', '? copy : thrown', '? thrown : thrown'],

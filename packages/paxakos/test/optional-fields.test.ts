@@ -79,3 +79,35 @@ test('H63: a member that has loaded a snapshot with an undefined property keeps 
   t.is(c.round, a.round);
   t.deepEqual(ejections, []);
 });
+
+function guests(seats: Record<string, string | undefined> = {}) {
+  return {
+    entryTypes: ['order'],
+    seats,
+    apply({ item, note }: Order & { readonly id: string; readonly type: string }): void {
+      seats[item] = note;
+    },
+    freeze: () => seats,
+  };
+}
+
+for (const [how, rules] of [
+  ['on a copy', {}],
+  ['on the state itself', { authorize: () => true }],
+] as const)
+  test(`H63: the trial of a query ${how} keeps an undefined property`, async (t) => {
+    const guestList = defineMember({
+      state: { create: () => guests(), thaw: guests },
+      queries: {
+        count: ({ seats }) => Object.keys(seats).length,
+        mutating: ({ seats }) => Object.assign(seats, { other: 'x' }),
+      },
+      ...rules,
+    });
+    const cluster = await new MemberCluster(['a']).startAll(guestList);
+    const [{ clock }, node] = [cluster, cluster.node('a')];
+    await clock.run(node.append(entry('order', { item: 'tea' })));
+    await t.throwsAsync(clock.run(node.query('mutating')), { code: 'PAXAKOS_QUERY' });
+    t.is(await clock.run(node.query('count')), 1);
+    t.deepEqual(cluster.warnings, []);
+  });

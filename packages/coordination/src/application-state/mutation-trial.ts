@@ -1,5 +1,5 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
-import { isSmallValue, isThenable, syncResult } from '@paxakos/core/internal';
+import { isSmallValue, isThenable, stateCodecOf, syncResult } from '@paxakos/core/internal';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
 
@@ -33,7 +33,7 @@ export class MutationTrial {
   constructor(factory: StateFactory<OwnState, never>, mayCopy: boolean, codec: Codec, clock: Clock) {
     this.#mayCopy = mayCopy;
     this.#factory = factory;
-    this.#codec = codec;
+    this.#codec = stateCodecOf(codec);
     this.#clock = clock;
     this.#filledAt = clock.now();
   }

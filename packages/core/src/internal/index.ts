@@ -3,6 +3,7 @@
 export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
+export { stateCodecOf } from '../bytes/state-codec.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export { markBinary } from '../contracts/binary-mark.ts';
 export { defineInternalDecoration, type InternalHost, internalHost } from '../contracts/internal-host.ts';

@@ -56,9 +56,9 @@ export const depthMax = 500;
 /** The path to a value inside the encoded value: keys and indexes. */
 export type Path = (string | number)[];
 
-/** Encodes a value as JSON. Error messages contain `path`, the value's location. */
-export function encodeJson(value: unknown, path: Path = []): Uint8Array {
-  return stringified(escaped(value, path));
+/** Encodes a value as JSON. Error messages contain `path`, the value's location. `isState` keeps the properties that are `undefined`. */
+export function encodeJson(value: unknown, path: Path = [], isState = false): Uint8Array {
+  return stringified(escaped(value, path, isState));
 }
 
 /** Returns the text that `encodeJson` encodes. */
@@ -184,7 +184,7 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
     const plain = item === undefined ? undefined : escaped(item, path, isState);
     path.pop();
     hasUndefined ||= item === undefined;
-    const plainKey = isSpecial && item !== undefined && likeSpecialKey.test(key) ? `$${key}` : key;
+    const plainKey = isSpecial && likeSpecialKey.test(key) ? `$${key}` : key;
     if (plain === item && plainKey === key) continue;
     changes ??= new Map();
     changes.set(key, [plainKey, plain]);
@@ -192,7 +192,7 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
   const listsUndefined = isState && hasUndefined;
   if (changes === undefined && !listsUndefined) return object;
   const changed = Object.entries(properties).map((property) => changes?.get(property[0]) ?? property);
-  return Object.fromEntries(listsUndefined ? withUndefinedListed(changed) : changed);
+  return Object.fromEntries(listsUndefined ? withUndefinedListed(changed, properties) : changed);
 }
 
 /** Throws an `InvalidError` if JSON would lose an enumerable property: one with a symbol as its key, or an extra one of an array. */

@@ -1,5 +1,6 @@
 import { writingJson } from '../bytes/encode-within.ts';
 import { copyOfBytes } from '../bytes/is-bytes.ts';
+import { setStateCodec } from '../bytes/state-codec.ts';
 import type { Codec } from '../contracts/index.ts';
 import { decodeJson, encodeJson } from './encode-json.ts';
 import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
@@ -23,6 +24,13 @@ export const jsonCodec: Required<Codec<unknown>> = {
   encodeParts: encodeJsonParts,
   decodeParts: decodeJsonParts,
 };
+
+// A copy of a state must keep a property that is `undefined`, or the member that continues with it diverges.
+setStateCodec(jsonCodec, {
+  ...jsonCodec,
+  encode: (value) => encodeJson(value, [], true),
+  decode: (bytes) => decodeJson(bytes, 0, true),
+});
 
 /**
  * Copies bytes that are passed to or returned from a custom codec. The default codec needs no copy. A custom codec may decode to views of its

@@ -7,9 +7,9 @@ export const undefinedKey = '__proto__';
 
 type Property = readonly [key: string, value: unknown];
 
-/** Returns the properties of an object with one more, which lists those that are `undefined`. */
-export function withUndefinedListed(properties: readonly Property[]): readonly Property[] {
-  const list = properties.flatMap(([key, value], at) => (value === undefined ? [[at, key]] : []));
+/** Returns the escaped properties of an object with one more, which lists those that are `undefined` by their original keys. */
+export function withUndefinedListed(properties: readonly Property[], original: object): readonly Property[] {
+  const list = Object.entries(original).flatMap(([key, value], at) => (value === undefined ? [[at, key]] : []));
   return list.length === 0 ? properties : [...properties, [undefinedKey, list]];
 }
 

@@ -180,6 +180,7 @@ test('jsonCodec: encode leaves out an undefined property, and decode makes none'
   const value = { a: undefined, b: { $map: undefined, c: Uint8Array.of(0), d: undefined } };
   t.is(textOf(value), '{"b":{"c":{"$bytes":"AA=="}}}');
   t.deepEqual(jsonCodec.decode(encodeUtf8('{"a":1,"__proto__":[[0,"b"]]}')), { a: 1 });
+  t.deepEqual(again({ $map: 1, $$map: undefined }), { $map: 1 });
 });
 
 test('H63: jsonCodec: a state in parts keeps each undefined property in its position', async (t) => {

@@ -1,6 +1,6 @@
 import type { HandlerContext } from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
-import { isSmallValue, syncResult } from '@paxakos/core/internal';
+import { isSmallValue, stateCodecOf, syncResult } from '@paxakos/core/internal';
 import { resultDigestOf } from './value-digest.ts';
 
 /** A recorded entry. Its fields are kept encoded in `payload`, because a handler may modify the entry object that it receives. */
@@ -32,7 +32,7 @@ export class StateCopies {
 
   constructor(factory: StateFactory<AnyState>, codec: Codec) {
     this.factory = factory;
-    this.codec = codec;
+    this.codec = stateCodecOf(codec);
   }
 
   /** Encodes a value with the codec. Returns `undefined` if the value is large, or if the codec refuses it. */

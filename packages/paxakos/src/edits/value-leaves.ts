@@ -30,7 +30,7 @@ export function kindOf(value: unknown): string {
   return Array.isArray(value) ? 'an array' : isMap(value) ? 'a map' : 'an object';
 }
 
-/** Yields the leaves in the first `itemsMax` items of each collection. */
+/** Yields the leaves in the first `itemsMax` items of each collection. A property that is `undefined` has no value to lose, and is no leaf. */
 export function* leavesOf(
   value: unknown,
   itemsMax: number = Number.POSITIVE_INFINITY,
@@ -44,6 +44,7 @@ export function* leavesOf(
   let left = itemsMax;
   for (const [key, item] of items) {
     if (left-- === 0) return;
+    if (fields !== undefined && item === undefined) continue;
     yield* leavesOf(item, itemsMax, [...path, key], `${pattern}.${isNamed ? String(key) : '*'}`);
   }
 }

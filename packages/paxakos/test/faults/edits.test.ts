@@ -511,3 +511,28 @@ test('H126 an edit does not start unchecked if the process lacks a descriptor to
   );
   await t.throwsAsync(shop.start(limited), refused);
 });
+
+/** Each booking adds a key whose value is `undefined`, and returns the number of keys. */
+const unassigned: Edit = {
+  parameter: '{ guests = {} } = {}',
+  frozen: '{ guests }',
+  book: 'guests[count] = undefined; return Object.keys(guests).length',
+};
+
+test('H108 a harmless edit is no finding if an outcome depends on an undefined property', async (t) => {
+  const shop = new EditedShop(t, { members: ['a', 'b'] });
+  const startBoth = (edit: Edit) => Promise.all([shop.start(edit, 'a'), shop.start(edit, 'b')]);
+  const before = await startBoth(unassigned);
+  for (const count of [1, 2]) await book(before[0], count);
+  await Promise.all(before.map((node) => node.stop()));
+  const [a] = await startBoth({ ...unassigned, top: '// a comment' });
+  t.is(await book(a, 3), 3);
+  t.is(await problemOf(a), undefined);
+  t.is(shop.log, '');
+});
+
+test('H63 a thaw that converts the state gets its undefined properties, and may give them a value', async (t) => {
+  const shop = await new EditedShop(t).run({ ...unassigned, frozen: '{ guests, note: undefined }' }, 1, 'stop');
+  const node = await shop.start({ ...unassigned, frozen: "{ guests, note: '', floor: 1 }" });
+  t.is(await book(node, 2), 2);
+});
