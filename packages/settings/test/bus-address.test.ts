@@ -80,6 +80,7 @@ test('an error names the cause, shows invisible characters, and never contains a
     [peers, 'x+dir://~/run', /^address: directory is "~\/run": .*absolute path/],
     [servers, 'y://u:s3cret@h', /^address is malformed \("y:\/\/…"\)/],
     [servers, 'u:s3cret@h', /^address is malformed:/],
+    [servers, 'cache.example,ssl=true,password=s3cret', /^address is malformed:/],
     [servers, 'x:/u:s3cret', /^address is malformed:/],
     [servers, 'x://u:s3cret', /^address: server is "u:…": .*# in a password as %23/],
     [servers, 'x://u:s3cret/s3cret', /^address is malformed/],

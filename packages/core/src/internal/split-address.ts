@@ -31,7 +31,7 @@ export function malformedAddress(
   text: string,
   { option, remedy }: { readonly option: string; readonly remedy: string },
 ): InvalidError {
-  if (!/[@?]|:(?!\/\/|\d*(\/|$))/.test(text)) return new InvalidError(option, text, remedy, `is ${showText(text)}`);
+  if (!/[@?=]|:(?!\/\/|\d*(\/|$))/.test(text)) return new InvalidError(option, text, remedy, `is ${showText(text)}`);
   const [start = ''] = /^[^:@?]*:\/\//.exec(text) ?? [];
   return new InvalidError(
     option,
