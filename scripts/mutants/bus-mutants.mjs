@@ -4,7 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const tcp = 'packages/transport-tcp/src';
 const protection = ['transport-tcp', 'protection'];
 const entrances = ['paxakos', 'faults/open-bus'];
-const openCheck = 'if (!isSealed) await this.checkProtection(self);';
+const openCheck = 'if (self.isSealed !== true) await this.checkProtection(self);';
 
 export const busMutants = [
   ...mutantsOf(`${tcp}/tcp-transport.ts`, [['H127 TCP listens for strangers', openCheck, '']], protection),

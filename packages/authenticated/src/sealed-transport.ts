@@ -134,7 +134,7 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#self = self;
     this.#tag = receiverTag(self.id);
     this.#deliver = deliver;
-    await this.#inner.open(self, (frame, sender) => this.#receive(frame, sender), cluster, { isSealed: true });
+    await this.#inner.open({ ...self, isSealed: true }, (frame, sender) => this.#receive(frame, sender), cluster);
     if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
     this.#isOpen = true;
   }

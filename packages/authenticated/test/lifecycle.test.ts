@@ -36,7 +36,7 @@ test('the inner transport is opened with the node and the cluster, and closed on
   const self = { id: 'a', address: 'there' };
   await outer.open(self, () => {}, 'a cluster');
   await Promise.all([outer.close(), outer.close(), outer[Symbol.asyncDispose]()]);
-  t.deepEqual(calls, [['open', self, 'a cluster'], ['close']]);
+  t.deepEqual(calls, [['open', { ...self, isSealed: true }, 'a cluster'], ['close']]);
 });
 
 test('open: rejects a second call, and a call after close', async (t) => {

@@ -6,8 +6,10 @@ import { isLoopback, showText } from '@paxakos/settings';
 import { cannotListen } from './listen-at.ts';
 import { type Endpoint, endpointText } from './parse-endpoint.ts';
 
-const openRemedy =
-  'run "npx paxakos key bus.key", give that file to each member and client, and add ?keyFile=bus.key to the bus address. ' +
+// The remedy does not say `npx`: where only this package is installed, that command would fetch and run someone else's package.
+const openRemedy = (address: string): string =>
+  'run "paxakos key bus.key", give that file to each member and client, ' +
+  `and add ?keyFile=bus.key to the bus address, which is ${address} if you have set none. ` +
   'If the cluster already runs without a key, add ?keyFile=bus.key&insecure, and remove &insecure once every process has the key. ' +
   'The options of tcpTransport() are key and insecure';
 
@@ -20,7 +22,7 @@ export async function checkOnlyLocal(endpoint: Endpoint): Promise<void> {
   });
   if (isLoopback(address)) return;
   const problem = `would listen at ${endpointText(endpoint)} without a key or TLS, so other machines could read and change all data`;
-  throw new InvalidError('transport', undefined, openRemedy, problem);
+  throw new InvalidError('transport', undefined, openRemedy(endpointText(endpoint)), problem);
 }
 
 /**

@@ -94,7 +94,7 @@ function readKey(path: string): string {
     throw new InvalidError(
       'address: keyFile',
       undefined,
-      `pass the path of a file that contains the key, such as one from "npx paxakos key bus.key"${plusRemedy(path)}`,
+      `pass the path of a file that contains the key, such as one from "paxakos key bus.key"${plusRemedy(path)}`,
       problem,
     );
   }

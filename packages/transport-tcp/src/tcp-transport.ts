@@ -3,6 +3,7 @@ import {
   InvalidError,
   type NodeId,
   type NodeInfo,
+  type OwnNode,
   type Transport,
   TransportError,
   type TransportTrouble,
@@ -137,7 +138,7 @@ class Tcp implements TcpTransport {
     if (this.#opening !== undefined || this.#closing !== undefined)
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     this.#context = new TcpContext(this.#options, this.#trouble, ...args);
-    this.#opening = this.#open(this.#context, args[0], args[3]?.isSealed === true);
+    this.#opening = this.#open(this.#context, args[0]);
     return this.#opening;
   }
 
@@ -154,9 +155,9 @@ class Tcp implements TcpTransport {
     return listen === undefined ? undefined : checkedEndpoint(`address of ${showText(self.id)}`, listen);
   }
 
-  async #open(context: TcpContext, self: NodeInfo, isSealed: boolean): Promise<void> {
+  async #open(context: TcpContext, self: OwnNode): Promise<void> {
     const { silenceMs } = this.#options;
-    if (!isSealed) await this.checkProtection(self);
+    if (self.isSealed !== true) await this.checkProtection(self);
     const endpoint = this.#ownEndpoint(self);
     if (endpoint !== undefined && 'path' in endpoint && context.credentials !== undefined)
       throw new InvalidError(

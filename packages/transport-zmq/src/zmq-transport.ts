@@ -3,6 +3,7 @@ import {
   InvalidError,
   type NodeId,
   type NodeInfo,
+  type OwnNode,
   type Transport,
   TransportError,
   type TransportTrouble,
@@ -146,11 +147,11 @@ class Zmq implements ZmqTransport {
     throw new InvalidError('transport', undefined, openRemedy, problem);
   }
 
-  open(...[self, deliver, cluster, options]: Parameters<Transport['open']>): Promise<void> {
+  open(self: OwnNode, deliver: Deliver, cluster: string): Promise<void> {
     if (this.#opening !== undefined || this.#closing !== undefined) {
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     }
-    this.#opening = this.#open(self, deliver, cluster, options?.isSealed === true).catch(async (error: unknown) => {
+    this.#opening = this.#open(self, deliver, cluster).catch(async (error: unknown) => {
       await this.#closeZapDomain();
       throw error;
     });
@@ -174,12 +175,14 @@ class Zmq implements ZmqTransport {
   #ownEndpoint(self: NodeInfo): string {
     const { addressOf, bind = addressOf(self) ?? self.address } = this.#options;
     if (bind === undefined) throw new InvalidError('bind', bind, `set it, or the address of node ${showText(self.id)}`);
-    return cleanEndpoint(bind);
+    const endpoint = cleanEndpoint(bind);
+    // ZeroMQ listens at further schemes, such as `ws:`, at which no peer calls. Only the own `tcp:` endpoint may have wildcards.
+    return endpoint.startsWith('tcp://') ? endpoint : checkedEndpoint(`address of ${showText(self.id)}`, endpoint);
   }
 
-  async #open(self: NodeInfo, deliver: Deliver, cluster: string, isSealed: boolean): Promise<void> {
+  async #open(self: OwnNode, deliver: Deliver, cluster: string): Promise<void> {
     const { curve, frameBytesMax, peerIdleMs } = this.#options;
-    if (!isSealed) await this.checkProtection(self);
+    if (self.isSealed !== true) await this.checkProtection(self);
     const bind = this.#ownEndpoint(self);
     await checkIpcFree(bind);
     const lack = lackOfDescriptors(descriptorsToOpen);

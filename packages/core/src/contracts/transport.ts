@@ -18,6 +18,15 @@ export interface TransportTrouble {
   readonly isRefusal?: boolean;
 }
 
+/** The node for which a transport is opened. */
+export interface OwnNode extends NodeInfo {
+  /**
+   * True if a wrapper encrypts and authenticates each frame, so that the transport needs no protection of its own. It is no separate argument of
+   * `open`, which another wrapper between the two might not pass on.
+   */
+  readonly isSealed?: boolean;
+}
+
 /**
  * Carries bytes between the nodes of one cluster, unreliably and without replies. Each bus, such as NATS, has its own transport.
  *
@@ -39,16 +48,9 @@ export interface Transport {
    * If the transport authenticates nodes with per-node keys, it passes the id of the key's owner as `sender`. The receiver then drops the
    * frame if the frame header contains a different sender.
    *
-   * A wrapper that encrypts and authenticates each frame passes `isSealed`. The transport then needs no protection of its own.
-   *
    * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, and the error of `checkProtection`.
    */
-  open(
-    self: NodeInfo,
-    deliver: (frame: Uint8Array, sender?: NodeId) => void,
-    cluster: string,
-    options?: { readonly isSealed?: boolean },
-  ): Promise<void>;
+  open(self: OwnNode, deliver: (frame: Uint8Array, sender?: NodeId) => void, cluster: string): Promise<void>;
   /**
    * Makes the check of `open` that the transport admits no strangers from other machines, but opens nothing. So a node can refuse to start before it
    * writes to its storage, or replaces another process. A transport that does not listen omits this method, and so does a wrapper that seals frames.

@@ -106,6 +106,8 @@ test('H127 open: listens beyond loopback only with curve, authenticated or insec
   await t.throwsAsync(open(zmqTransport()), expected);
   for (const address of ['*:*', '[::]:*', 'a@*:7000'])
     await t.throwsAsync(open(transportFromUrl(`zmq+tcp://${address}`)), expected);
+  // ZeroMQ could also listen for WebSockets.
+  await t.throwsAsync(open(zmqTransport({ addressOf: () => 'ws://127.0.0.1:*' })), { message: /^address of "a" is / });
   const curve = { ...curveKeyPair(), peers: {} };
   await open(zmqTransport({ bind, curve }));
   await open(zmqTransport({ bind: `tcp://${process.platform === 'linux' ? 'lo' : 'lo0'}:*` }));
