@@ -8,7 +8,7 @@ import { replaceSpecifiers, specifiersOf } from './specifiers.mjs';
 const everything = '*';
 
 /** Only the compiled code of other packages imports these entry points, so no compiler of a user needs their types. */
-const untyped = ['@paxakos/storage-fs/shared'];
+const untyped = ['@paxakos/storage-fs/internal'];
 
 /** Returns the names that a statement declares, imports or exports. A statement without any is always kept. */
 function namesOf(statement) {

@@ -31,7 +31,12 @@ const adapterModules = ({ source, names }) => [
 const groups = {
   libraries: [
     { name: '@paxakos/admin', specifier: '@paxakos/admin', source: 'dist/index.js', script: 'admin' },
-    { name: '@paxakos/admin', specifier: '@paxakos/admin/local', source: 'dist/local.js', script: 'admin-local' },
+    {
+      name: '@paxakos/admin',
+      specifier: '@paxakos/admin/internal/local',
+      source: 'dist/local.js',
+      script: 'admin-local',
+    },
     { name: '@paxakos/metrics', specifier: '@paxakos/metrics', source: 'dist/index.js', script: 'metrics' },
     ...adapters,
   ],

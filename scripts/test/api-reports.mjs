@@ -1,4 +1,4 @@
-// Creates a report of the public API for each entry point of each package.
+// Creates a report of the public API for each documented entry point of each package.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ export function apiReports() {
     for (const name of ['reports', 'temporary']) mkdirSync(join(scratch, name));
     const configs = publicPackages.flatMap((each) =>
       Object.entries(each.manifest.exports)
-        .filter(([, target]) => target.types !== undefined)
+        .filter(([path, target]) => target.types !== undefined && !path.includes('internal'))
         .map((entry) => configOf(each, entry, scratch)),
     );
     // Compiling takes most of the time, so all entry points share one compilation.

@@ -245,7 +245,7 @@ export const importRules = [
       !(isType && !specifier.startsWith('@paxakos/core')),
     bad: [
       ['packages/decorations/leaser/src/a.ts', "import { a } from '@paxakos/releaser';"],
-      ['packages/decorations/leaser/src/a.ts', "import type { a } from '@paxakos/core/protocol';"],
+      ['packages/decorations/leaser/src/a.ts', "import type { a } from '@paxakos/core/internal/protocol';"],
     ],
     good: [
       ['packages/decorations/leaser/src/a.ts', "import type { a } from '@paxakos/releaser';"],
@@ -278,7 +278,7 @@ export const importRules = [
       ),
     bad: [
       ['packages/client/src/a.ts', "import { a } from 'node:crypto';"],
-      ['packages/client/src/a.ts', "import { a } from '@paxakos/core/protocol';"],
+      ['packages/client/src/a.ts', "import { a } from '@paxakos/core/internal/protocol';"],
     ],
     good: [['packages/client/src/a.ts', "import { a } from '@paxakos/core';"]],
   }),

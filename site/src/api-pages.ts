@@ -19,7 +19,7 @@ const layout: Partial<PluginOptions> = {
   tableColumnSettings: { hideInherited: true, hideOverrides: true, hideSources: true, hideModifiers: true },
 };
 
-/** Typedoc also reserves a file for each export, so the type `Environment` would take the name of the page of `paxakos/environment`. */
+/** Typedoc also reserves a file for each export, so the type `Environment` would take the name of the page of `paxakos/internal/environment`. */
 class EntryPointRouter extends ModuleRouter {
   override getIdealBaseName(reflection: Reflection): string {
     const name = super.getIdealBaseName(reflection);

@@ -1,6 +1,7 @@
 import { cleanSetting, InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import { isLoopback, readHost } from '@paxakos/settings';
+import { readHost } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 
 /** The options of `admin`. */
 export interface AdminOptions {

@@ -1,12 +1,6 @@
 // The JSON that the routes return. Later releases may add fields, and new types of lines to the streams, so a client must ignore unknown ones.
-import type {
-  HoldingClaim,
-  KeyValue,
-  ListedItem,
-  LockStatus,
-  PresenceGroup,
-  VersionStatus,
-} from '@paxakos/coordination';
+import type { HoldingClaim, KeyValue, ListedItem, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import type { VersionStatus } from '@paxakos/coordination/internal';
 import type { Member, NodeId, Status } from '@paxakos/core/contracts';
 import type { JobKindStatus, JobStatus, RunResult, ScheduleStatus } from '@paxakos/schedules';
 

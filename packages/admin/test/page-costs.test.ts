@@ -1,6 +1,6 @@
 // Goal: a scrape and the status page do the same work with any number of schedules, locks and keys, and still tell the truth. Method: count
 // the values that the process parses, and the names that it walks.
-import { leasesIn, pluginMap } from '@paxakos/coordination';
+import { leasesIn, pluginMap } from '@paxakos/coordination/internal';
 import test, { type ExecutionContext } from 'ava';
 import { type AdminMember, ask, startAlone, token } from './admin-cluster.ts';
 

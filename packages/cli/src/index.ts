@@ -5,4 +5,4 @@ export type { Answer } from './demo/node/answer.ts';
 export type { NodeStatus } from './demo/node/node-status.ts';
 export type { NodeReport } from './demo/node/run-node.ts';
 export { NodeClient } from './demo/node-client.ts';
-export { type VerificationReport, verifyStates } from './demo/verification-report.ts';
+export { verifyStates } from './demo/verification-report.ts';

@@ -14,7 +14,7 @@ import {
   UnacceptableError,
   UpgradeError,
 } from '@paxakos/core';
-import { MemberBus } from '@paxakos/link/wire';
+import { MemberBus } from '@paxakos/link/internal/wire';
 import test from 'ava';
 import { type AddEntry, add, ClientCluster, collect, startedCluster } from './client-cluster.ts';
 

@@ -1,5 +1,5 @@
 // Goal: a client with `localMember` stays with its member, and reports what its process knows about that member.
-import type { LocalMember } from '@paxakos/link';
+import type { LocalMember } from '@paxakos/link/internal';
 import test from 'ava';
 import { add, startedCluster } from './client-cluster.ts';
 

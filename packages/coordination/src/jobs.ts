@@ -2,7 +2,7 @@
 
 export { LeaseLostError, RetryAfterError, UnrecoverableError } from '@paxakos/errors';
 export { claimDetails } from '@paxakos/leaser';
-export type { RunCalls, RunRecord } from './maps/calls/run-calls.ts';
+export type { RunCalls } from './maps/calls/run-calls.ts';
 export { checkWithMaps } from './maps/member/quota-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
@@ -11,7 +11,7 @@ export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { freshReads } from './shared/fresh-reads.ts';
 export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
 export { currentMaps, type MapContent, mapsIn, type StoredKey } from './state/combined/map-content.ts';
-export { jobsMap, runsVersion } from './state/entries/map-entry.ts';
+export { jobsMap } from './state/entries/map-entry.ts';
 export { recipeCodec, recipeTextOf } from './state/entries/recipe-codec.ts';
 export { jobLockOf } from './state/entries/reserved-names.ts';
 export { SortedKeys } from './state/items/sorted-keys.ts';

@@ -12,12 +12,12 @@ import {
   Sum,
 } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
+import { connectCoordinated } from '../src/connect/connect-coordinated.ts';
 import {
   type ClusterMaps,
   type CoordinatedClient,
   type CoordinatedClientOptions,
   type CoordinatedState,
-  connectCoordinated,
   coordinated,
   type Elections,
   elections,

@@ -5,7 +5,8 @@ import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { clients } from '@paxakos/link';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { connectCoordinated, coordinated, defineRecipe, maps } from '../src/index.ts';
+import { connectCoordinated } from '../src/connect/connect-coordinated.ts';
+import { coordinated, defineRecipe, maps } from '../src/index.ts';
 
 const hourMs = 3_600_000;
 const epochMs = Date.parse('2027-01-01T00:30:00Z');

@@ -1,7 +1,8 @@
 // Goal: during its grace, a job can use the whole API, others cannot begin new work, and the stop stays bounded. Method: three members and
 // a client on a virtual clock.
 import test from 'ava';
-import type { Lock, Term } from '../src/index.ts';
+import type { Term } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { durationMs } from './client-cluster.ts';
 import { aborted, kinds, type LockUser, lockUser } from './lock-user.ts';
 

@@ -1,7 +1,7 @@
 // Goal: `keepTtl` keeps a deadline on every way to change a key. Method: three members and a
 // client on a virtual clock.
 import test from 'ava';
-import { pluginMap } from '../src/index.ts';
+import { pluginMap } from '../src/maps/plugin-map.ts';
 import { mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers)) {

@@ -1,6 +1,7 @@
 // Goal: on members and clients, each call can choose the duration of its lock, and the other locks of the process keep theirs.
 import test from 'ava';
-import type { Lock, Term } from '../src/index.ts';
+import type { Term } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { durationMs } from './client-cluster.ts';
 import { aborted, kinds, type LockUser, lockUser } from './lock-user.ts';
 

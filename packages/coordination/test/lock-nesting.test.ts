@@ -1,7 +1,7 @@
 // Goal: on members and clients, a call that waits for its own caller is reported, and passes only if it asks to and may.
 import { executionAsyncId } from 'node:async_hooks';
 import test from 'ava';
-import type { Lock } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { kinds, lockUser } from './lock-user.ts';
 
 const reentrant = { reentrant: true };

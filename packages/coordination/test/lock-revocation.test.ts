@@ -2,7 +2,8 @@
 
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import type { Lock, Locks } from '../src/index.ts';
+import type { Locks } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { ClientCluster, collect, durationMs, startedCluster } from './client-cluster.ts';
 import { aborted, kinds, lockUser } from './lock-user.ts';
 

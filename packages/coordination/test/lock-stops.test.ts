@@ -1,7 +1,7 @@
 // Goal: a stop hands a lock over as soon as its holder has finished, and never while that holder may still work (H26). Method: a member or
 // a client stops on a virtual clock, while another member waits for its locks.
 import test from 'ava';
-import type { Lock } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { durationMs } from './client-cluster.ts';
 import { aborted, kinds, type LockUser, lockUser } from './lock-user.ts';
 

@@ -1,6 +1,6 @@
 // Goal: `node.locks` lets one node at a time work, passes the lock on, and tells the holder if it has lost the lock.
 import test from 'ava';
-import type { Lock } from '../src/index.ts';
+import type { Lock } from '../src/locks/locks-api.ts';
 import { startedCluster } from './coordination-cluster.ts';
 
 test('locks: using() calls functions on different nodes one after another, with increasing tokens', async (t) => {

@@ -4,7 +4,8 @@ import { type Codec, createNode, jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { coordinated, locks, maps, type SchemaResult, type ValueSchema } from '../src/index.ts';
+import { coordinated, locks, maps, type ValueSchema } from '../src/index.ts';
+import type { SchemaResult } from '../src/maps/schemas/value-schema.ts';
 import { CoordinationCluster } from './coordination-cluster.ts';
 
 const check = (value: unknown): SchemaResult<number> =>

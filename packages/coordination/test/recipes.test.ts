@@ -4,7 +4,9 @@ import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { clients } from '@paxakos/link';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { connectCoordinated, coordinated, defineRecipe, locks, maps, pluginMap } from '../src/index.ts';
+import { connectCoordinated } from '../src/connect/connect-coordinated.ts';
+import { coordinated, defineRecipe, locks, maps } from '../src/index.ts';
+import { pluginMap } from '../src/maps/plugin-map.ts';
 
 const notes = defineRecipe({
   name: 'notes',

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isPaxakosError, jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { pluginMap } from '../src/index.ts';
+import { pluginMap } from '../src/maps/plugin-map.ts';
 import { startedCluster, type TestClient } from './client-cluster.ts';
 
 const circular: Record<string, unknown> = {};

@@ -7,7 +7,6 @@ export {
   readCodeUnits,
   readWireError,
   type WireError,
-  type WireRefusal,
   wireErrorOf,
   writeCodeUnits,
   writeWireError,

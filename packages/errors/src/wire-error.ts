@@ -13,7 +13,6 @@ import {
   LostError,
   type NodeId,
   NoQuorumError,
-  type NoQuorumReasons,
   OutdatedError,
   OutOfTurnError,
   OverloadedError,
@@ -28,6 +27,7 @@ import {
   UnknownEntryError,
   UpgradeError,
 } from '@paxakos/core/contracts';
+import type { NoQuorumReasons } from '@paxakos/core/internal';
 import { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '@paxakos/core/internal';
 import type { ByteWriter } from '@paxakos/core/plugin-kit';
 import { type ByteReader, isAppendError, MalformedError } from '@paxakos/core/plugin-kit';

@@ -1,5 +1,5 @@
-import type { Entry, Rejoin } from '@paxakos/core/contracts';
-import type { SystemEntries } from '@paxakos/core/protocol';
+import type { Entry, Rejoin } from '@paxakos/core/internal';
+import type { SystemEntries } from '@paxakos/core/internal/protocol';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

@@ -1,5 +1,5 @@
 import type { RoundNum } from '@paxakos/core/contracts';
-import { fingerprint } from '@paxakos/core/protocol';
+import { fingerprint } from '@paxakos/core/internal/protocol';
 import { textOf } from './entry-of.ts';
 import type { Fact } from './fact.ts';
 import { nameOf } from './name-of.ts';

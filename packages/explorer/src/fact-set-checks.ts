@@ -1,5 +1,6 @@
-import type { CoordNum, IncarnationId, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { Voters } from '@paxakos/simulator/membership-model';
+import type { CoordNum, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import type { Voters } from '@paxakos/simulator/internal/membership-model';
 import type { ExploredWorld } from './explored-world.ts';
 import type { FactRegistry, RegisteredFact } from './fact-registry.ts';
 import { nameOf } from './name-of.ts';

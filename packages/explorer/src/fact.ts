@@ -1,5 +1,6 @@
-import type { IncarnationId, LifeId, Message, NodeId, RoundNum, Sender } from '@paxakos/core/contracts';
-import type { ConflictKind } from '@paxakos/core/protocol';
+import type { LifeId, Message, NodeId, RoundNum, Sender } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import type { ConflictKind } from '@paxakos/core/internal/protocol';
 
 /**
  * Something that has happened in a run, such as a sent message, and that stays true in all later states. A message that was sent may arrive any

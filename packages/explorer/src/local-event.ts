@@ -1,5 +1,6 @@
-import type { ClusterId, CoordNum, IncarnationId, Message, RoundNum, Sender } from '@paxakos/core/contracts';
-import type { DurableRecord, Origin } from '@paxakos/core/protocol';
+import type { ClusterId, CoordNum, Message, RoundNum, Sender } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import type { DurableRecord, Origin } from '@paxakos/core/internal/protocol';
 import type { LogSnapshot } from './log-state.ts';
 
 /** Any event that can happen in a single process. */

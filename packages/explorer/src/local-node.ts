@@ -1,14 +1,5 @@
-import type {
-  ClusterId,
-  Entry,
-  IncarnationId,
-  LifeId,
-  Message,
-  NodeId,
-  NodeInfo,
-  Proposal,
-  Sender,
-} from '@paxakos/core/contracts';
+import type { ClusterId, LifeId, Message, NodeId, NodeInfo, Proposal, Sender } from '@paxakos/core/contracts';
+import type { Entry, IncarnationId } from '@paxakos/core/internal';
 import {
   type DurableRecord,
   type Effect,
@@ -18,7 +9,7 @@ import {
   type Input,
   Protocol,
   type StateReport,
-} from '@paxakos/core/protocol';
+} from '@paxakos/core/internal/protocol';
 import { entryOf, textOf } from './entry-of.ts';
 import { ExploredVoter } from './explored-voter.ts';
 import { type ExploredWorld, idOf, mayWake } from './explored-world.ts';

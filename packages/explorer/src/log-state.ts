@@ -1,5 +1,5 @@
 import type { Member, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { SnapshotImage, StateReport } from '@paxakos/core/protocol';
+import type { SnapshotImage, StateReport } from '@paxakos/core/internal/protocol';
 
 /** A snapshot with its frozen state. */
 export interface LogSnapshot extends SnapshotImage {

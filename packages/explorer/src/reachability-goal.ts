@@ -1,5 +1,6 @@
-import type { IncarnationId, LifeId, Message, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { Voters } from '@paxakos/simulator/membership-model';
+import type { LifeId, Message, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import type { Voters } from '@paxakos/simulator/internal/membership-model';
 import { textOf } from './entry-of.ts';
 import type { Fact } from './fact.ts';
 import { nameOf } from './name-of.ts';

@@ -1,4 +1,4 @@
-import { fingerprint, type Replacer } from '@paxakos/core/protocol';
+import { fingerprint, type Replacer } from '@paxakos/core/internal/protocol';
 import type { ExploredWorld } from './explored-world.ts';
 
 /**

@@ -1,5 +1,6 @@
-import type { IncarnationId, LifeId, Member } from '@paxakos/core/contracts';
-import { defaultTuning, type ProtocolSettings, type VoterHooks } from '@paxakos/core/protocol';
+import type { LifeId, Member } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import { defaultTuning, type ProtocolSettings, type VoterHooks } from '@paxakos/core/internal/protocol';
 import { systemEntries } from './entry-of.ts';
 import { type ExploredWorld, idOf } from './explored-world.ts';
 import type { LifeStart } from './local-event.ts';

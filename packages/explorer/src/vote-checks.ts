@@ -1,5 +1,6 @@
-import type { CoordNum, IncarnationId, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
-import type { DurableRecord, ProtocolView, SnapshotImage } from '@paxakos/core/protocol';
+import type { CoordNum, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import type { DurableRecord, ProtocolView, SnapshotImage } from '@paxakos/core/internal/protocol';
 import { nameOf } from './name-of.ts';
 import { orderOf } from './order-of.ts';
 

@@ -1,5 +1,5 @@
 import type { RoundNum } from '@paxakos/core/contracts';
-import { MembershipModel, type Voters } from '@paxakos/simulator/membership-model';
+import { MembershipModel, type Voters } from '@paxakos/simulator/internal/membership-model';
 import { rejoinOf } from './entry-of.ts';
 import type { ExploredWorld } from './explored-world.ts';
 import { LogState } from './log-state.ts';

@@ -1,6 +1,6 @@
 // Goal: `VoteChecks` detects each kind of violation. Method: records and votes of one incarnation that each break one rule.
 import type { CoordNum } from '@paxakos/core/contracts';
-import type { DurableRecord } from '@paxakos/core/protocol';
+import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import test from 'ava';
 import { entryOf } from '../src/entry-of.ts';
 import { VoteChecks } from '../src/vote-checks.ts';

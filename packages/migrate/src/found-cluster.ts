@@ -12,7 +12,7 @@ import {
 } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { fsStorage } from '@paxakos/storage-fs';
-import { deleteClaims } from '@paxakos/storage-fs/shared';
+import { deleteClaims } from '@paxakos/storage-fs/internal';
 import { encodeBackup } from './encode-backup.ts';
 import type { RecoveredState } from './recover-state.ts';
 

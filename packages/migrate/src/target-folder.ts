@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { open, readdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { InvalidError } from '@paxakos/core/contracts';
-import { giveToOwner, makeDirectory } from '@paxakos/storage-fs/shared';
+import { giveToOwner, makeDirectory } from '@paxakos/storage-fs/internal';
 
 /** The file that describes the result in a finished folder. It cannot clash with a node's directory, whose name never begins with a dot. */
 const receiptName = '.migration.json';

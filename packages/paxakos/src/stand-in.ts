@@ -1,7 +1,7 @@
 // A stand-in is a member that the command line runs in its own process, on the directory of a stopped service. It sends no messages, and
 // runs no jobs.
 
-import { memberClocksOf } from '@paxakos/coordination';
+import { memberClocksOf } from '@paxakos/coordination/internal';
 import type { AnyState, PaxakosNode, Storage } from '@paxakos/core';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { memoryNetwork } from '@paxakos/core/memory';

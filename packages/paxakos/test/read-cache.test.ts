@@ -1,6 +1,7 @@
 // Goal: the read cache stays right if messages race or get lost (H125), and its memory has a bound. Method: a client whose feed is an array,
 // so that the test decides when an invalidation arrives. `faults/read-cache.test.ts` uses real processes and sockets.
-import { type FeedRegistry, feedRegistryOf, type InvalidationFeed } from '@paxakos/coordination';
+import type { FeedRegistry } from '@paxakos/coordination';
+import { feedRegistryOf, type InvalidationFeed } from '@paxakos/coordination/internal';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';

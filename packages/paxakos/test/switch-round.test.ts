@@ -1,5 +1,5 @@
 // Goal: the log has no switch for a state that the leader has not migrated. Method: a lower layer slips an entry in before the switch.
-import { versionedFactory, versionLayers } from '@paxakos/coordination';
+import { versionedFactory, versionLayers } from '@paxakos/coordination/internal';
 import test from 'ava';
 import { createNode, type Decoration, defineDecoration, jsonCodec } from '../src/index.ts';
 import { versionsOf } from '../src/member/member-versions.ts';

@@ -1,6 +1,6 @@
 // Goal: `node.members` refuses the address of another node, wherever that address is written, and however it is spelled. Method: two voters
 // on each bus with addresses, which add learners that never start.
-import { placeOf } from '@paxakos/core/contracts';
+import { placeOf } from '@paxakos/core/internal';
 import { freePort } from '@paxakos/servers';
 import test from 'ava';
 import { startNode } from '../src/index.ts';

@@ -1,9 +1,11 @@
 // Goal: a new version of a definition comes into force on all members at one round, and no acknowledged outcome changes. Method: nodes on
 // a virtual clock restart with other definitions of the seats.
-import { usedBy } from '@paxakos/coordination';
+
+import type { VersionStatus } from '@paxakos/coordination/internal';
+import { usedBy } from '@paxakos/coordination/internal';
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import { defineMember, type MemberDefinition, type VersionStatus } from '../src/index.ts';
+import { defineMember, type MemberDefinition } from '../src/index.ts';
 import { collect, MemberCluster } from './member-cluster.ts';
 import { answersOf, edited, one, outcomeOf, partsOfOne, partsOfTwo, three, two, twoAlone } from './seat-versions.ts';
 

@@ -1,8 +1,7 @@
-export { RetryAfterError, UnrecoverableError } from '@paxakos/coordination/jobs';
+export { RetryAfterError, UnrecoverableError } from '@paxakos/coordination/internal/jobs';
 export type {
   CancelJobOptions,
   HandleOptions,
-  JobCalls,
   JobKindStatus,
   JobRun,
   JobStatus,
@@ -10,14 +9,5 @@ export type {
   RunNowOptions,
 } from './jobs-api.ts';
 export type { Schedules } from './schedules.ts';
-export type {
-  OverviewSource,
-  RunResult,
-  RunStatus,
-  ScheduledJob,
-  ScheduledRun,
-  ScheduleOptions,
-  ScheduleOverview,
-  ScheduleStatus,
-} from './schedules-api.ts';
-export { type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules-recipe.ts';
+export type { RunResult, RunStatus, ScheduledRun, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
+export { type SchedulesOptions, schedules } from './schedules-recipe.ts';

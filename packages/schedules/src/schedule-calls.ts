@@ -1,13 +1,6 @@
-import {
-  checkedSignal,
-  endOfCall,
-  outsideTransactions,
-  Probe,
-  type ProbeReading,
-  type RecipeContext,
-  type SignalOptions,
-} from '@paxakos/coordination';
-import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/jobs';
+import type { ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
+import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
+import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';

@@ -5,15 +5,13 @@ import {
   defineRecipe,
   type Locks,
   type MemberContext,
-  memberClocksOf,
   type Recipe,
-  type RecipeData,
   type RecipeLocks,
   type RecipeMapName,
   type RecipeMetric,
-  reservedNames,
 } from '@paxakos/coordination';
-import { checkWithMaps, mapsIn } from '@paxakos/coordination/jobs';
+import { memberClocksOf, type RecipeData, reservedNames } from '@paxakos/coordination/internal';
+import { checkWithMaps, mapsIn } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';

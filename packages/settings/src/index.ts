@@ -1,5 +1,5 @@
 export { cleanSetting, escapeText, hasInvisible, showText } from '@paxakos/core/contracts';
-export { isUrl, splitAddress } from '@paxakos/core/internal';
+export { splitAddress } from '@paxakos/core/internal';
 export {
   type AddressRules,
   type BusAddress,
@@ -9,8 +9,6 @@ export {
   readServerAddress,
   readSwitch,
   type ServerAddress,
-  unlistedNode,
 } from './bus-address.ts';
-export { type Host, hostText, isLoopback, readHost, serverNameOf } from './host.ts';
-export { cleanSecret, strayQuotesRemedy } from './login.ts';
-export { plusRemedy, showPath } from './show-path.ts';
+export { type Host, readHost, serverNameOf } from './host.ts';
+export { cleanSecret } from './login.ts';

@@ -1,14 +1,9 @@
 // Goal: an ordinary spelling of an address means the same as the clean one, and an ambiguous one gets an error without the password.
 // Method: tables of spellings.
 import test from 'ava';
-import {
-  cleanSecret,
-  isLoopback,
-  readPeerAddress,
-  readServerAddress,
-  serverNameOf,
-  strayQuotesRemedy,
-} from '../src/index.ts';
+import { isLoopback } from '../src/host.ts';
+import { cleanSecret, readPeerAddress, readServerAddress, serverNameOf } from '../src/index.ts';
+import { strayQuotesRemedy } from '../src/login.ts';
 
 const rules = { option: 'address', schemes: ['x', 'x+dir'], parameters: ['keyFile'], remedy: 'write x://' };
 const peers = (address: unknown) => readPeerAddress(address, { ...rules, directoryScheme: 'x+dir' });

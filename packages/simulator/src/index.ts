@@ -13,7 +13,7 @@ export { type ProfileName, profileNames } from './options/profile-name.ts';
 export type { SimulationOptions } from './options/simulation-options.ts';
 export { branches } from './run/branches.ts';
 export { beyondHealingMax, type CampaignOptions, type CampaignResult, campaign } from './run/campaign.ts';
-export { HealingTimes } from './run/healing-times.ts';
+
 export { shrink } from './run/shrink.ts';
 export { type SimulationResult, simulate } from './run/simulate.ts';
 export { counterModel, registerModel, type SequentialModel, setModel } from './testbed/sequential-model.ts';

@@ -2,7 +2,7 @@
 // expected checkers may report the error. Each title begins with the name of a checker.
 import { IdentityError, InvariantViolation, StoppedError, StorageError } from '@paxakos/core';
 import type { AnyLogEntry } from '@paxakos/core/contracts';
-import type { SnapshotImage } from '@paxakos/core/protocol';
+import type { SnapshotImage } from '@paxakos/core/internal/protocol';
 import test from 'ava';
 import { progressWithinMs } from '../src/checkers/progress-checker.ts';
 import { linkQueueBytesMax } from '../src/engine/simulated-link.ts';

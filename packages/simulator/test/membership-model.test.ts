@@ -2,8 +2,9 @@
 // are applied to both the model and the class `Window` of core. These two implementations share no code, and must derive the same
 // voters.
 import assert from 'node:assert/strict';
-import type { Member, MemberChange, RoundNum } from '@paxakos/core/contracts';
-import { Window } from '@paxakos/core/protocol';
+import type { Member, RoundNum } from '@paxakos/core/contracts';
+import type { MemberChange } from '@paxakos/core/internal';
+import { Window } from '@paxakos/core/internal/protocol';
 import test from 'ava';
 import fc from 'fast-check';
 import { MembershipModel } from '../src/observe/membership-model.ts';

@@ -1,7 +1,7 @@
 // Goal: the simulated disk can lose as much data as a real one, and the log of storage-fs copes with that. Method: power cuts before,
 // during and after a sync of files or names, and a log whose snapshot is damaged.
 import type { Snapshot, Storage } from '@paxakos/core';
-import { fsStorageOver } from '@paxakos/storage-fs/file-system';
+import { fsStorageOver } from '@paxakos/storage-fs/internal/file-system';
 import test from 'ava';
 import { Life } from '../src/engine/life.ts';
 import { Scheduler } from '../src/engine/scheduler.ts';

@@ -3,7 +3,7 @@ import type { FileSystem } from './files/file-system.ts';
 import { StableStorage } from './stable-storage.ts';
 import { checkedOptions, type FsStorageOptions } from './storage-options.ts';
 
-export type { DirectoryLock, FileSystem, HolderTraits, OpenFile } from './files/file-system.ts';
+export type { FileSystem, OpenFile } from './files/file-system.ts';
 export type { FsStorageOptions } from './storage-options.ts';
 
 /**

@@ -1,4 +1,5 @@
-import { PaxakosError, recoveryAdvice, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
+import { PaxakosError, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
+import { recoveryAdvice } from '@paxakos/core/internal';
 
 /** Returns the error for damage that a crash cannot have caused. The node adds the remedy, which depends on the number of its members. */
 function corrupt(path: string, offset: number, what: string): StorageError {

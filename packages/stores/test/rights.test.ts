@@ -1,6 +1,7 @@
 // Goal: no call of a store needs a right that it did not need in paxakos 0.6. Method: a client whose member allows only those, call by call.
 import { promisify } from 'node:util';
-import { connectCoordinated, coordinated, locks, maps } from '@paxakos/coordination';
+import { coordinated, locks, maps } from '@paxakos/coordination';
+import { connectCoordinated } from '@paxakos/coordination/internal';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { clients } from '@paxakos/link';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { NodeConnectionOptions } from '@nats-io/transport-node';
-import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certificates';
+import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/internal/certificates';
 import { tlsFor } from './tls-settings.ts';
 import { withSocketCleanup } from './with-socket-cleanup.ts';
 

@@ -7,7 +7,8 @@ import {
   UserAuthenticationExpiredError,
 } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
-import { escapeText, plusRemedy, readHost, strayQuotesRemedy } from '@paxakos/settings';
+import { escapeText, readHost } from '@paxakos/settings';
+import { plusRemedy, strayQuotesRemedy } from '@paxakos/settings/internal';
 import { attempt, certificateProblemOf } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
 import { guardReconnections, isPatchable } from './guard-reconnections.ts';

@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { type AddressRules, hostText, readServerAddress } from '@paxakos/settings';
+import { type AddressRules, readServerAddress } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import { type NatsTransport, natsTransport } from './nats-transport.ts';
 
 const rules: AddressRules = {

@@ -1,5 +1,5 @@
 import { TransportError } from '@paxakos/core/contracts';
-import { hostText } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import type { ReadCredentials } from './credentials.ts';

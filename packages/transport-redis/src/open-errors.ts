@@ -1,6 +1,6 @@
 import { TransportError } from '@paxakos/core/contracts';
-import { strayQuotesRemedy } from '@paxakos/settings';
-import { CertificateCheck } from '@paxakos/settings/certificates';
+import { strayQuotesRemedy } from '@paxakos/settings/internal';
+import { CertificateCheck } from '@paxakos/settings/internal/certificates';
 import type { Credentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
 import { SentinelError } from './sentinel-failures.ts';

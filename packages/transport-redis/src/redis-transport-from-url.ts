@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { plusRemedy, serverNameOf, showPath } from '@paxakos/settings';
+import { serverNameOf } from '@paxakos/settings';
+import { plusRemedy, showPath } from '@paxakos/settings/internal';
 import { readAddress } from './address.ts';
 import { OverRedis, type RedisTransport } from './redis-transport.ts';
 import { type RedisTransportOptions, resolveOptions } from './redis-transport-options.ts';

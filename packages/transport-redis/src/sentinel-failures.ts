@@ -1,4 +1,4 @@
-import { hostText } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import type { RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import { redactArguments } from './redact-arguments.ts';

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { escapeText, isLoopback } from '@paxakos/settings';
+import { escapeText } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 
 /** The reason why a connection has ended, or could not be made. */
 export interface Failure {

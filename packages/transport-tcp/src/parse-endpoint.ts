@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { cleanSetting, hostText, readHost, showText } from '@paxakos/settings';
+import { cleanSetting, readHost, showText } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 
 /** A host and a port, or the path of a Unix socket. */
 export type Endpoint = { readonly host: string; readonly port: number } | { readonly path: string };

@@ -2,7 +2,8 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { InvalidError } from '@paxakos/core/contracts';
-import { isLoopback, showText } from '@paxakos/settings';
+import { showText } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 import { cannotListen } from './listen-at.ts';
 import { type Endpoint, endpointText } from './parse-endpoint.ts';
 

@@ -1,15 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { InvalidError } from '@paxakos/core/contracts';
-import {
-  type PeerAddress,
-  type PeerAddressRules,
-  plusRemedy,
-  readPeerAddress,
-  readSwitch,
-  showPath,
-  showText,
-} from '@paxakos/settings';
+import { type PeerAddress, type PeerAddressRules, readPeerAddress, readSwitch, showText } from '@paxakos/settings';
+import { plusRemedy, showPath } from '@paxakos/settings/internal';
 import { parseEndpoint, socketPathBytesMax } from './parse-endpoint.ts';
 import { listedTcpTransport, type TcpTransport, tcpTransport } from './tcp-transport.ts';
 import type { TcpTransportOptions } from './tcp-transport-options.ts';

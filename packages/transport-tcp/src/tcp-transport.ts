@@ -9,7 +9,8 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { realTime, TroubleReporter } from '@paxakos/core/plugin-kit';
-import { escapeText, showText, unlistedNode } from '@paxakos/settings';
+import { escapeText, showText } from '@paxakos/settings';
+import { unlistedNode } from '@paxakos/settings/internal';
 import { type DialedPeer, Dialer } from './dialer.ts';
 import { cannotListen } from './listen-at.ts';
 import {

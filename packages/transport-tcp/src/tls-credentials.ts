@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
-import { CertificateCheck } from '@paxakos/settings/certificates';
+import { CertificateCheck } from '@paxakos/settings/internal/certificates';
 import { hasName } from './certificate-names.ts';
 
 /** PEM text, or a function that returns the current text. The transport calls the function once a second. */

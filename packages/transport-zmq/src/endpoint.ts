@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import { InvalidError } from '@paxakos/core/contracts';
-import { cleanSetting, hasInvisible, isLoopback, readHost, showText } from '@paxakos/settings';
+import { cleanSetting, hasInvisible, readHost, showText } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 
 /** Returns an endpoint as ZeroMQ expects it. The scheme of a bus address, such as `zmq+tcp`, becomes `tcp` or `ipc`. */
 export function cleanEndpoint(endpoint: string): string {

@@ -1,5 +1,6 @@
 import { InvalidError, type NodeInfo } from '@paxakos/core/contracts';
-import { type PeerAddressRules, readPeerAddress, readSwitch, unlistedNode } from '@paxakos/settings';
+import { type PeerAddressRules, readPeerAddress, readSwitch } from '@paxakos/settings';
+import { unlistedNode } from '@paxakos/settings/internal';
 import { listedZmqTransport, type ZmqTransport, zmqTransport } from './zmq-transport.ts';
 
 const rules: PeerAddressRules = {

@@ -1,4 +1,5 @@
-import type { Lock, Locks } from '@paxakos/coordination';
+import type { Locks } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import { lockName } from './counter.ts';
 import type { Process } from './machine.ts';
 import type { NodeId } from './settings.ts';

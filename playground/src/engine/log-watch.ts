@@ -1,7 +1,7 @@
 import { jsonCodec, type RoundRange } from '@paxakos/core';
-import type { Entry } from '@paxakos/core/contracts';
-import { payloadOf } from '@paxakos/core/formats';
-import type { Observation } from '@paxakos/simulator/browser';
+import type { Entry } from '@paxakos/core/internal';
+import { payloadOf } from '@paxakos/core/internal/formats';
+import type { Observation } from '@paxakos/simulator/internal/browser';
 import type { EntryView, LogView } from './view.ts';
 
 export function entryViewOf(entry: Entry): EntryView {

@@ -1,4 +1,5 @@
-import { createNode, type PaxakosEvent, type Starting, type Tuning } from '@paxakos/core';
+import { createNode, type PaxakosEvent, type Tuning } from '@paxakos/core';
+import type { Starting } from '@paxakos/core/internal';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import type { Logger } from '@paxakos/logging';
 import {
@@ -8,7 +9,7 @@ import {
   ObservedStorage,
   observedCommunicator,
   observedFactory,
-} from '@paxakos/simulator/browser';
+} from '@paxakos/simulator/internal/browser';
 import { type AppState, appState, digestOf, electionName, lockName } from './counter.ts';
 import { type DecoratedNode, decorationsOf } from './decorations.ts';
 import { Disk } from './disk.ts';

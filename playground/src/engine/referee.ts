@@ -1,5 +1,5 @@
 import { defaultTuning } from '@paxakos/core';
-import { type Checker, checkersFor, InferredLog, type Observation } from '@paxakos/simulator/browser';
+import { type Checker, checkersFor, InferredLog, type Observation } from '@paxakos/simulator/internal/browser';
 import { type AppState, appState, digestOf } from './counter.ts';
 
 /** These checkers need the end of a run, a plan of its faults, or a light load. */

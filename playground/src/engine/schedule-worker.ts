@@ -1,4 +1,5 @@
-import type { ScheduledJob, Schedules } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
+import type { ScheduledJob } from '@paxakos/schedules/internal';
 import type { Process } from './machine.ts';
 import type { JobRun } from './view.ts';
 import type { World } from './world.ts';

@@ -1,7 +1,7 @@
 import { type Client, connect } from '@paxakos/client';
 import type { AppendOptions, Commit } from '@paxakos/core';
 import { isAppendError } from '@paxakos/core/plugin-kit';
-import { Life, type SeededRandom } from '@paxakos/simulator/browser';
+import { Life, type SeededRandom } from '@paxakos/simulator/internal/browser';
 import type { AddEntry } from './counter.ts';
 import type { Process } from './machine.ts';
 import { founders } from './settings.ts';

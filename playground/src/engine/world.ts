@@ -7,7 +7,7 @@ import {
   SimulatedNetwork,
   Transcript,
   WireTap,
-} from '@paxakos/simulator/browser';
+} from '@paxakos/simulator/internal/browser';
 import { type Cargo, cargoOf } from './cargo.ts';
 import { entryViewOf } from './log-watch.ts';
 import { Recording } from './recording.ts';

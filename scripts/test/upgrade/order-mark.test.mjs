@@ -1,6 +1,6 @@
 // Goal: the working tree continues a log in which the previous release has marked that all members read the order of appends (H41).
 // Method: nodes of both releases use the same simulated disks in turn, through storages without notes.
-import { decodeRecord } from '@paxakos/core/formats';
+import { decodeRecord } from '@paxakos/core/internal/formats';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, seeded, TestClock, TestDisk } from '@paxakos/testing';
 import test from 'ava';

@@ -5,7 +5,7 @@
 // `npm run soak` measures a cluster with a large state. `npm run drill` measures failovers and rolling restarts.
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runCli } from '@paxakos/cli';
+import { runCli } from '@paxakos/cli/internal';
 
 if (process.argv[2] === 'soak') {
   const { soak } = await import('./soak/soak.ts');

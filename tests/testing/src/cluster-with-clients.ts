@@ -1,6 +1,5 @@
 import type {
   AnyState,
-  EntryOf,
   LogEntry,
   Member,
   NodeOptions,
@@ -9,6 +8,7 @@ import type {
   Storage,
   Transport,
 } from '@paxakos/core';
+import type { EntryOf } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { RunningCluster } from './running-cluster.ts';
 import type { NodeClock } from './test-clock.ts';

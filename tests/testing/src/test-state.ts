@@ -1,12 +1,12 @@
 import {
   type ApplyContext,
   applyWith,
-  type EntryOfType,
   type LogEntry,
   type OutcomeOf,
   type State,
   type StateFactory,
 } from '@paxakos/core';
+import type { EntryOfType } from '@paxakos/core/internal';
 import { freshId } from './fresh-id.ts';
 
 /** The entries of a `TestState`. */

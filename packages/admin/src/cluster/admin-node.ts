@@ -1,15 +1,10 @@
-import {
-  type InstalledRecipe,
-  type Locks,
-  type MemberVersionApi,
-  type QueryCalls,
-  recipesOf,
-} from '@paxakos/coordination';
+import type { InstalledRecipe, Locks, QueryCalls } from '@paxakos/coordination';
+import { type MemberVersionApi, recipesOf } from '@paxakos/coordination/internal';
 import type { Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
-import { ProblemLog } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
 import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';

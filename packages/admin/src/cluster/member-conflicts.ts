@@ -1,15 +1,9 @@
 // Refuses changes of members that conflict with an existing member. The log itself ignores the addition of a known id, and accepts a duplicate
 // address. The operator gets an error in both cases, with a command that helps.
 
-import {
-  cleanSetting,
-  isPaxakosError,
-  type Member,
-  type NodeId,
-  type NodeInfo,
-  placeOf,
-} from '@paxakos/core/contracts';
+import { cleanSetting, isPaxakosError, type Member, type NodeId, type NodeInfo } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
+import { placeOf } from '@paxakos/core/internal';
 import { shellCommand } from '@paxakos/settings/internal';
 import type { Problem } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';

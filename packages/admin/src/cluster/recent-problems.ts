@@ -1,5 +1,6 @@
 import type { Clock, DecorationHost } from '@paxakos/core/contracts';
-import { type LogMethod, logging } from '@paxakos/logging';
+import { logging } from '@paxakos/logging';
+import type { LogMethod } from '@paxakos/logging/internal';
 import type { RecentProblem } from '../answers.ts';
 
 /** The number of problems that are kept. Older ones are dropped. */

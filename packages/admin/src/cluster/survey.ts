@@ -1,4 +1,5 @@
-import type { Health, Member, MemberHealth, NodeId, OpenRounds } from '@paxakos/core/contracts';
+import type { Health, Member, MemberHealth, NodeId } from '@paxakos/core/contracts';
+import type { OpenRounds } from '@paxakos/core/internal';
 import { majorityOf } from '@paxakos/core/plugin-kit';
 import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '../answers.ts';
 import { ContactGraph } from './contact-graph.ts';

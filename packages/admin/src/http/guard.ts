@@ -3,7 +3,8 @@ import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Member, showText } from '@paxakos/core/contracts';
-import { isLoopback, readHost } from '@paxakos/settings';
+import { readHost } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 import { type CheckedOptions, isLocalName } from '../admin-options.ts';
 import { Refusal } from './refusal.ts';
 

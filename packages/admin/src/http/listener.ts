@@ -3,7 +3,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { InvalidError } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
-import { hostText } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import type { CheckedOptions } from '../admin-options.ts';
 import { httpServer } from './http-server.ts';
 

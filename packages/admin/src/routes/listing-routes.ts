@@ -1,4 +1,5 @@
-import { eachGroupIn, type LockStatus, locksIn, reservedNames } from '@paxakos/coordination';
+import type { LockStatus } from '@paxakos/coordination';
+import { eachGroupIn, locksIn, reservedNames } from '@paxakos/coordination/internal';
 import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';

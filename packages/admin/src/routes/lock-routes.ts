@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { Lock, PortableLeases, TakeLockOptions } from '@paxakos/coordination';
+import type { TakeLockOptions } from '@paxakos/coordination';
+import type { Lock, PortableLeases } from '@paxakos/coordination/internal';
 import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { HoldLine, RenewAnswer, RevokeAnswer } from '../answers.ts';

@@ -1,12 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import {
-  type ClusterMap,
-  deferredMap,
-  type MapLimitCalls,
-  operatedMap,
-  oversizedLimits,
-  type StoredKey,
-} from '@paxakos/coordination';
+import type { ClusterMap, MapLimitCalls, StoredKey } from '@paxakos/coordination';
+import { deferredMap, operatedMap, oversizedLimits } from '@paxakos/coordination/internal';
 import { InvalidError } from '@paxakos/core/contracts';
 import type {
   MapCheckSetAnswer,

@@ -1,4 +1,5 @@
-import { deferredMap, type MapOutline, mapNamesIn, mapOutlineIn } from '@paxakos/coordination';
+import type { MapOutline } from '@paxakos/coordination';
+import { deferredMap, mapNamesIn, mapOutlineIn } from '@paxakos/coordination/internal';
 import type { MapSizesAnswer, MapSummaries, MapSummary } from '../answers.ts';
 import type { Call } from '../http/route.ts';
 import { inTimeSlice } from '../http/time-slice.ts';

@@ -1,6 +1,6 @@
 // Exports and imports a map in pages. A stream would time out if its reader paused, and could not report how far an import has come.
 import { isDeepStrictEqual } from 'node:util';
-import { operatedMap } from '@paxakos/coordination';
+import { operatedMap } from '@paxakos/coordination/internal';
 import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import type {
   CheckedLine,

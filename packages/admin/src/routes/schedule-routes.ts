@@ -1,5 +1,6 @@
 import { isPaxakosError, showText } from '@paxakos/core/contracts';
-import type { OverviewSource, Schedules } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
+import type { OverviewSource } from '@paxakos/schedules/internal';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';

@@ -1,5 +1,6 @@
 // Shows the application's own state, and the entries that have led to it.
-import { InvalidError, type LoggedEntry } from '@paxakos/core/contracts';
+import { InvalidError } from '@paxakos/core/contracts';
+import type { LoggedEntry } from '@paxakos/core/internal';
 import type { LogAnswer, LogItem, QueryAnswer } from '../answers.ts';
 import { refuseLosses } from '../http/fields.ts';
 import { jsonOf } from '../http/json.ts';

@@ -1,4 +1,5 @@
-import { type ClusterMap, furtherMap, mapOutlineIn } from '@paxakos/coordination';
+import type { ClusterMap } from '@paxakos/coordination';
+import { furtherMap, mapOutlineIn } from '@paxakos/coordination/internal';
 import { showText } from '@paxakos/core/contracts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call } from '../http/route.ts';

@@ -1,5 +1,6 @@
 // Removes the application's data from the answers to a request without the token. Names, labels and fencing tokens stay.
-import { type LockClaim, type LockStatus, type PresenceGroup, reservedNames } from '@paxakos/coordination';
+import type { LockClaim, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import { reservedNames } from '@paxakos/coordination/internal';
 import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 

@@ -1,7 +1,8 @@
 // Goal: all failed jobs change in bounded batches, and each action of an operator is logged without its values. Method: requests to a real
 // endpoint, whose node has a logger that collects the lines.
-import { coordinated, locks, maps, pluginMap } from '@paxakos/coordination';
-import { jobsMap } from '@paxakos/coordination/jobs';
+import { coordinated, locks, maps } from '@paxakos/coordination';
+import { pluginMap } from '@paxakos/coordination/internal';
+import { jobsMap } from '@paxakos/coordination/internal/jobs';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { logging } from '@paxakos/logging';

@@ -1,5 +1,5 @@
 // Goal: no list keeps the member from its own work. Method: read large lists page by page, and count the turns of the event loop.
-import { furtherMap } from '@paxakos/coordination';
+import { furtherMap } from '@paxakos/coordination/internal';
 import { memoryNetwork } from '@paxakos/core/memory';
 import test, { type ExecutionContext } from 'ava';
 import { inTimeSlice } from '../../src/http/time-slice.ts';

@@ -1,4 +1,4 @@
-import { SectionReader } from '@paxakos/core/formats';
+import { SectionReader } from '@paxakos/core/internal/formats';
 import { CommandError } from '../command-error.ts';
 import { checkBackup, sourceNameOf, streamOf } from './backup-source.ts';
 import type { CheckedSnapshot } from './check-snapshot.ts';

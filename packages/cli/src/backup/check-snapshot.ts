@@ -1,6 +1,6 @@
 import type { Member, SnapshotSource } from '@paxakos/core';
-import { openSnapshot } from '@paxakos/core/formats';
-import { clusterIdOf, type SnapshotImage } from '@paxakos/core/protocol';
+import { openSnapshot } from '@paxakos/core/internal/formats';
+import { clusterIdOf, type SnapshotImage } from '@paxakos/core/internal/protocol';
 import { sizeOf } from '../terminal/output.ts';
 
 /** A snapshot whose checksums match. */

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { type Codec, createNode, jsonCodec, type Member, type PaxakosNode } from '@paxakos/core';
+import type { SnapshotImage } from '@paxakos/core/internal/protocol';
 import { memoryNetwork } from '@paxakos/core/memory';
-import type { SnapshotImage } from '@paxakos/core/protocol';
 import { fsStorage } from '@paxakos/storage-fs';
-import { deleteClaims } from '@paxakos/storage-fs/shared';
+import { deleteClaims } from '@paxakos/storage-fs/internal';
 import { CommandError } from '../command-error.ts';
 import type { BackupFile } from './backup-file.ts';
 

@@ -1,10 +1,11 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isPaxakosError } from '@paxakos/core';
-import { type Founding, recoveryAdvice } from '@paxakos/core/contracts';
-import { decodeRecord } from '@paxakos/core/formats';
-import { clusterIdOf, type IdentityRecord } from '@paxakos/core/protocol';
-import { inspectDirectory } from '@paxakos/storage-fs/inspect';
+import type { Founding } from '@paxakos/core/contracts';
+import { recoveryAdvice } from '@paxakos/core/internal';
+import { decodeRecord } from '@paxakos/core/internal/formats';
+import { clusterIdOf, type IdentityRecord } from '@paxakos/core/internal/protocol';
+import { inspectDirectory } from '@paxakos/storage-fs/internal/inspect';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { type OutputArguments, print, sizeOf, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';

@@ -1,7 +1,7 @@
 import { existsSync, fstatSync, fsyncSync } from 'node:fs';
 import { link, open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { giveToOwner } from '@paxakos/storage-fs/shared';
+import { giveToOwner } from '@paxakos/storage-fs/internal';
 import { CommandError, exitCodes, UsageError, writeError } from '../command-error.ts';
 import { writeOutput } from '../terminal/standard-streams.ts';
 import { withDrafts } from './drafts.ts';

@@ -9,7 +9,7 @@ import {
   placedBackup,
   placedFence,
   shareFile,
-} from '@paxakos/storage-fs/shared';
+} from '@paxakos/storage-fs/internal';
 import { writeError } from '../command-error.ts';
 import { sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';

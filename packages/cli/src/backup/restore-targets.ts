@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gitIgnoreName } from '@paxakos/storage-fs/shared';
+import { gitIgnoreName } from '@paxakos/storage-fs/internal';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { hasLog } from './inspect.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Member } from '@paxakos/core';
-import type { SnapshotImage } from '@paxakos/core/protocol';
+import type { SnapshotImage } from '@paxakos/core/internal/protocol';
 import { shellWord } from '@paxakos/settings/internal';
-import { gitIgnoreName, makeDirectory, shareFile } from '@paxakos/storage-fs/shared';
+import { gitIgnoreName, makeDirectory, shareFile } from '@paxakos/storage-fs/internal';
 import { membersOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { chmod, copyFile, mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
+import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/internal/inspect';
 
 /**
  * The kinds of files, in the order of copying. A file refers only to data in files of later kinds, which are copied after it, and so are at least as

@@ -1,7 +1,7 @@
 // Settings that come from an option, or else from the environment.
 import { InvalidError } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
-import * as shared from 'paxakos/environment';
+import * as shared from 'paxakos/internal/environment';
 import { refuseAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
 import { durationMsOf } from '../duration.ts';

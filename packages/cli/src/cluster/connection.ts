@@ -1,6 +1,7 @@
 // The options with which a command finds a member.
 import type { ProbeAnswer } from '@paxakos/admin';
-import { cleanSetting, hostText } from '@paxakos/settings';
+import { cleanSetting } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import type { Command } from 'commander';
 import { addPath, addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf, secretOf, settingOf } from '../cli/settings.ts';

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ErrorAnswer } from '@paxakos/admin';
-import { showPath } from '@paxakos/settings';
+import { showPath } from '@paxakos/settings/internal';
 import { commandErrorOf, UsageError } from '../command-error.ts';
 import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
 import type { StoppedMember } from '../stopped/stopped-member.ts';

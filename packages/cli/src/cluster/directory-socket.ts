@@ -6,8 +6,8 @@ import { readdir } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { showPath } from '@paxakos/settings';
-import { holderOf, replicaNames, stateOf, withShortPath } from '@paxakos/storage-fs/shared';
+import { showPath } from '@paxakos/settings/internal';
+import { holderOf, replicaNames, stateOf, withShortPath } from '@paxakos/storage-fs/internal';
 import { CommandError, exitCodes } from '../command-error.ts';
 
 const { folder: folderName, operatorSocket, starter } = replicaNames;

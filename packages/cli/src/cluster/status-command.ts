@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CanStopAnswer, ClusterStatus, ProbeAnswer } from '@paxakos/admin';
-import { showPath } from '@paxakos/settings';
+import { showPath } from '@paxakos/settings/internal';
 import type { Command } from 'commander';
 import { addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf, settingOf } from '../cli/settings.ts';

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HoldIdRequest, HoldLine, RenewAnswer } from '@paxakos/admin';
+import type { HoldLine, RenewAnswer } from '@paxakos/admin';
+import type { HoldIdRequest } from '@paxakos/admin/internal';
 import type { AdminClient } from '../cluster/admin-client.ts';
 import type { CommandError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';

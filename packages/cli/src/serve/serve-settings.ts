@@ -1,7 +1,8 @@
 import { hostname } from 'node:os';
 import type { Member } from '@paxakos/core';
-import { isLoopback, readHost, showText } from '@paxakos/settings';
-import { clusterSettingsOf, SettingSource } from 'paxakos/environment';
+import { readHost, showText } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
+import { clusterSettingsOf, SettingSource } from 'paxakos/internal/environment';
 import { pathOf } from '../cli/options.ts';
 import { integerOf, type Setting, settingOf, withUsageErrors } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';

@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import { recoveryAdvice } from '@paxakos/core/contracts';
+import { recoveryAdvice } from '@paxakos/core/internal';
 import { IdentityError, isPaxakosError } from 'paxakos';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
 import type { MemberSettings } from './serve-settings.ts';

@@ -1,4 +1,5 @@
-import { HealingTimes, type SimulationResult } from '@paxakos/simulator';
+import type { SimulationResult } from '@paxakos/simulator';
+import { HealingTimes } from '@paxakos/simulator/internal';
 
 /** A campaign ends after this number of failures. */
 const failuresMax = 10;

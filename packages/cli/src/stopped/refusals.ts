@@ -1,7 +1,7 @@
 // Decides what a command may do with the data of a stopped service. A command is refused unless it is known to be safe.
 import { isPaxakosError } from '@paxakos/core';
 import { showText } from '@paxakos/settings';
-import type { StandIn } from 'paxakos/stand-in';
+import type { StandIn } from 'paxakos/internal/stand-in';
 import { CommandError, exitCodes } from '../command-error.ts';
 
 /** The temporary member (stand-in) into which a command has loaded a directory, and the facts that decide what the command may do with it. */

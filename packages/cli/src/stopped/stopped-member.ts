@@ -1,10 +1,10 @@
 // Serves the admin routes from the directory of a stopped service, within the process of a command.
 import type { Duplex } from 'node:stream';
-import { localAdmin } from '@paxakos/admin/local';
+import { localAdmin } from '@paxakos/admin/internal/local';
 import { isPaxakosError } from '@paxakos/core';
-import { openStopped } from '@paxakos/storage-fs/shared';
+import { openStopped } from '@paxakos/storage-fs/internal';
 import { type DefinedMember, loadMember } from 'paxakos';
-import { startStandIn } from 'paxakos/stand-in';
+import { startStandIn } from 'paxakos/internal/stand-in';
 import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';

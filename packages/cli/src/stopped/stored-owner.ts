@@ -1,6 +1,6 @@
 import type { StoredLog } from '@paxakos/core';
-import { decodeRecord, openSnapshot } from '@paxakos/core/formats';
-import type { StoppedDirectory } from '@paxakos/storage-fs/shared';
+import { decodeRecord, openSnapshot } from '@paxakos/core/internal/formats';
+import type { StoppedDirectory } from '@paxakos/storage-fs/internal';
 
 /** The node id and the cluster name that a directory belongs to. */
 export interface Owner {

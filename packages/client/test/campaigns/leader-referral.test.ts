@@ -1,6 +1,6 @@
 // Goal: a client that writes ends up at the leader, unless that would cost it something. Method: a leads, and the client begins at c.
 import { mock } from 'node:test';
-import { MemberBus } from '@paxakos/link/wire';
+import { MemberBus } from '@paxakos/link/internal/wire';
 import test from 'ava';
 import { add, collect, startedCluster } from '../client-cluster.ts';
 

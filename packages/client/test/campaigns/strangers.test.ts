@@ -10,7 +10,7 @@ import {
   encodeClientMessage,
   encodeMemberMessage,
   type MemberMessage,
-} from '@paxakos/link/wire';
+} from '@paxakos/link/internal/wire';
 import test from 'ava';
 import fc from 'fast-check';
 import { type ClientCluster, collect, startedCluster } from '../client-cluster.ts';

@@ -1,6 +1,6 @@
 // Goal: a client with many open requests notices each lost message, although it does not list its requests. Method: cut one link briefly.
 import { mock } from 'node:test';
-import { MemberBus, toggled } from '@paxakos/link/wire';
+import { MemberBus, toggled } from '@paxakos/link/internal/wire';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { collect, startedCluster } from '../client-cluster.ts';

@@ -3,7 +3,7 @@ import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink } from '@paxakos/link';
-import { lacksService } from '@paxakos/link';
+import { lacksService } from '@paxakos/link/internal';
 import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
 import { digestOf } from '../state/combined/bytes-digest.ts';

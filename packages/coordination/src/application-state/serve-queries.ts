@@ -1,6 +1,7 @@
 import { type Decoration, optional, type StateFactory, showText } from '@paxakos/core/contracts';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
-import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, LocalLink } from '@paxakos/link';
+import { type ClientService, type ClientServices, type ClientsNeeds, LocalLink } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { CombinedState, type OwnState } from '../state/combined/combined-state.ts';
 import { versionedIn } from '../state/combined/versioned-state.ts';

@@ -1,14 +1,8 @@
 import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
 import { spelledFlags, thrownText } from '@paxakos/core/internal';
 import { endWithin } from '@paxakos/core/plugin-kit';
-import {
-  type ClientFeatures,
-  type ClusterLink,
-  connectLink,
-  type LinkedClient,
-  type LinkOptions,
-  type LocalMember,
-} from '@paxakos/link';
+import { type ClusterLink, connectLink, type LinkOptions } from '@paxakos/link';
+import type { ClientFeatures, LinkedClient, LocalMember } from '@paxakos/link/internal';
 import { queryCalls } from '../application-state/query-calls.ts';
 import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';

@@ -1,5 +1,6 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
-import type { ClusterLink, Probe } from '@paxakos/link';
+import type { ClusterLink } from '@paxakos/link';
+import type { Probe } from '@paxakos/link/internal';
 import { RecordSender } from '../recipe/record-sender.ts';
 
 /** Records the lock calls of a replica in the metrics of its member. The member cannot count them, because the replica takes the locks. */

@@ -1,7 +1,7 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
 import { thrownText } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { checkedLeaseNames } from '@paxakos/leaser';
+import { checkedLeaseNames } from '@paxakos/leaser/internal';
 import {
   checkedSignal,
   checkNoDate,

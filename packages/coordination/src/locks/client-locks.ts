@@ -1,6 +1,6 @@
 import type { AnyLogEntry, Commit } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser';
+import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser/internal';
 import type { ClusterLink } from '@paxakos/link';
 import { ClusterLocks } from './cluster-locks.ts';
 import { defaultLabel } from './default-label.ts';

@@ -1,6 +1,6 @@
 import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contracts';
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
-import type { RevokeEntry } from '@paxakos/leaser';
+import type { RevokeEntry } from '@paxakos/leaser/internal';
 import type { ClusterLink } from '@paxakos/link';
 import { outsideTransactions } from '../shared/running-transaction.ts';
 import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';

@@ -1,6 +1,8 @@
 import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
-import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
-import { type ClusterLink, Probe } from '@paxakos/link';
+import type { LeaserApi, TakeLeaseOptions } from '@paxakos/leaser';
+import { checkedLeaseNames, type LeaseCaller } from '@paxakos/leaser/internal';
+import type { ClusterLink } from '@paxakos/link';
+import { Probe } from '@paxakos/link/internal';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
 import { isReserved } from '../state/entries/reserved-names.ts';
 import { checkNoDate } from '../state/jobs/date-doubts.ts';

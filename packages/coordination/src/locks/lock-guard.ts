@@ -1,17 +1,16 @@
 import type { AnyLogEntry } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { ForbiddenError } from '@paxakos/errors';
+import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
 import {
   decodeLeaseBatch,
   type LeaseBatch,
   type LeaseBatchEntry,
-  type LeaseEntry,
   type LeaseFormat,
-  type LeaseTable,
-  leaseFormats,
   type RevokeEntry,
-} from '@paxakos/leaser';
-import { type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
+} from '@paxakos/leaser/internal';
+import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../shared/guard-entries.ts';
 import { combinedState, currentState } from '../state/combined/coordinated.ts';
 import { blocksGroup, groupOf } from '../state/entries/reserved-names.ts';

@@ -1,5 +1,6 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { claimDetails, type LeaseClaim, type LeaseTable, wallMsOf } from '@paxakos/leaser';
+import { claimDetails, type LeaseClaim, type LeaseTable } from '@paxakos/leaser';
+import { wallMsOf } from '@paxakos/leaser/internal';
 import type { LockClaim, LockStatus } from './locks-api.ts';
 
 /** A status lists at most this many waiters, because a watch rebuilds the status whenever a long queue advances. */

@@ -1,8 +1,10 @@
 import { type AnyLogEntry, type Decoration, InvalidError, optional, type ReadsState } from '@paxakos/core/contracts';
 import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
-import { checkedLabel, type LeaseEntry, LeaseFormat, type LeaseTable, leaser, SessionFeeds } from '@paxakos/leaser';
-import { type ClientServices, type ClientsNeeds, LocalLink, Probe } from '@paxakos/link';
+import { type LeaseEntry, type LeaseTable, leaser } from '@paxakos/leaser';
+import { checkedLabel, LeaseFormat, SessionFeeds } from '@paxakos/leaser/internal';
+import { type ClientServices, type ClientsNeeds, LocalLink } from '@paxakos/link';
+import { Probe } from '@paxakos/link/internal';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, currentState, leasesIn } from '../state/combined/coordinated.ts';
 import { gatedHost } from '../state/combined/restore-gate.ts';

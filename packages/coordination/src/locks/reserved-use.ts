@@ -1,5 +1,5 @@
 import { showText } from '@paxakos/core/contracts';
-import type { LeaseCaller } from '@paxakos/leaser';
+import type { LeaseCaller } from '@paxakos/leaser/internal';
 import { groupOf, isReserved, jobNames, reservedNames } from '../state/entries/reserved-names.ts';
 
 /**

@@ -1,6 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { type LeaseTable, type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser';
-import { type ClientService, type ClientServices, checkRequest, type LocalLink, type QueryWait } from '@paxakos/link';
+import type { LeaseTable } from '@paxakos/leaser';
+import { type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser/internal';
+import type { ClientService, ClientServices, LocalLink, QueryWait } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { type LockPage, lockPage, type PageRequest } from '../locks/lock-page.ts';
 import { lockStatus, statusMark } from '../locks/lock-status.ts';
 import type { LockStatus } from '../locks/locks-api.ts';

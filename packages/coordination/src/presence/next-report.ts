@@ -1,7 +1,7 @@
 import { WorkPauses } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
-import { lacksService } from '@paxakos/link';
+import { lacksService } from '@paxakos/link/internal';
 import { groupOf } from '../recipe/index.ts';
 import type { GroupClaim } from './presence-claim.ts';
 import type { GroupReport } from './roster.ts';

@@ -1,5 +1,5 @@
 import { InvalidError, type Random } from '@paxakos/core/contracts';
-import { checkedLeaseNames } from '@paxakos/leaser';
+import { checkedLeaseNames } from '@paxakos/leaser/internal';
 import { type LockHolder, reservedNames } from '../recipe/index.ts';
 import type { PresenceEntry } from './presence-api.ts';
 

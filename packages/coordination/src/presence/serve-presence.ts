@@ -1,4 +1,5 @@
-import { type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
+import type { ClientService, QueryWait } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import type { GroupFeeds } from './group-feeds.ts';
 import { lockOf } from './presence-claim.ts';
 

@@ -1,12 +1,6 @@
 // All that a recipe can use. The built-in recipes import nothing else from the other folders.
-export {
-  type AsyncService,
-  checkRequest,
-  type InstalledRecipe,
-  type ListedItem,
-  type ListingRange,
-  type RecipeMetric,
-} from '@paxakos/link';
+export type { AsyncService, InstalledRecipe, ListedItem, ListingRange, RecipeMetric } from '@paxakos/link';
+export { checkRequest } from '@paxakos/link/internal';
 export { checkedSignal, checkReentrant, jobGraceMs, type SignalOptions } from '../locks/lock-options.ts';
 export { groupLocksAfter, locksIn } from '../locks/lock-page.ts';
 export { watchHolder } from '../locks/lock-reads.ts';

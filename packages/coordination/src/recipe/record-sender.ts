@@ -1,6 +1,7 @@
 import { randomId } from '@paxakos/core/plugin-kit';
-import type { ClusterLink, RecordBatch, Recorded } from '@paxakos/link';
-import { lacksService } from '@paxakos/link';
+import type { ClusterLink } from '@paxakos/link';
+import type { RecordBatch, Recorded } from '@paxakos/link/internal';
+import { lacksService } from '@paxakos/link/internal';
 
 /** A client sends at most one batch in this many milliseconds. */
 const spacingMs = 100;

@@ -1,4 +1,5 @@
-import type { Lease, LeaseCaller } from '@paxakos/leaser';
+import type { Lease } from '@paxakos/leaser';
+import type { LeaseCaller } from '@paxakos/leaser/internal';
 import { type AsyncContext, loadAsyncHooks } from './async-hooks.ts';
 
 /** The run of a planned job, as the calls that its handler makes see it. */

@@ -3,7 +3,8 @@
 
 import { seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
-import type { Lock, Locks } from '../../src/index.ts';
+import type { Locks } from '../../src/index.ts';
+import type { Lock } from '../../src/locks/locks-api.ts';
 import { durationMs, startedCluster } from '../client-cluster.ts';
 
 const names = ['x', 'y', 'z'];

@@ -3,7 +3,7 @@
 
 import { casesOf, stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import type { Lock } from '../../src/index.ts';
+import type { Lock } from '../../src/locks/locks-api.ts';
 import { collect, entryTypesAt } from '../client-cluster.ts';
 import { kinds, type LockUser, lockUser } from '../lock-user.ts';
 

@@ -2,7 +2,8 @@
 // on a virtual clock begin with a table that is nearly full.
 import { isPaxakosError } from '@paxakos/core';
 import test from 'ava';
-import { coordinated, pluginMap } from '../../src/index.ts';
+import { coordinated } from '../../src/index.ts';
+import { pluginMap } from '../../src/maps/plugin-map.ts';
 import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { ClientCluster, mapUsers, startedCluster } from '../client-cluster.ts';
 

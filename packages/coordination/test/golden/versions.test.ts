@@ -1,7 +1,7 @@
 // Goal: later releases read the switches, the states and the messages of this one (H41). Method: fixed samples.
 import { jsonCodec } from '@paxakos/core';
 import { TicketIssuer } from '@paxakos/core/internal';
-import { decodeClientMessage, encodeClientMessage } from '@paxakos/link/wire';
+import { decodeClientMessage, encodeClientMessage } from '@paxakos/link/internal/wire';
 import test from 'ava';
 import { decodePeerMessage, encodePeerMessage } from '../../src/application-state/peer-questions.ts';
 import { versionedFactory } from '../../src/state/combined/versioned-state.ts';

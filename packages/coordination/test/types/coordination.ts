@@ -1,7 +1,8 @@
 // The types of `locks`, `elections`, `maps` and `coordinated`, and misuse that must not compile.
 import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
-import { coordinated, elections, type Lock, type LockHolder, locks, maps, type ValueSchema } from '../../src/index.ts';
+import { coordinated, elections, type LockHolder, locks, maps, type ValueSchema } from '../../src/index.ts';
+import type { Lock } from '../../src/locks/locks-api.ts';
 
 type Add = LogEntry<'add', { value: number }, number>;
 

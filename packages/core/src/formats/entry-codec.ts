@@ -1,7 +1,8 @@
 import { exceedsAsJson } from '../bytes/encode-within.ts';
 import { decodeUtf8, isText } from '../bytes/utf8.ts';
-import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
+import type { AnyLogEntry, Codec, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
+import type { Entry } from '../contracts/message.ts';
 import { jsonTextOf } from '../values/encode-json.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { applicationEntry, entryIdBytesMax, entryTypeBytesMax, payloadOf, ticketBytesOf, typeOf } from './entry.ts';

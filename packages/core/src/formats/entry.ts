@@ -2,7 +2,8 @@ import type { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { writeTicket } from '../bytes/ticket.ts';
 import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
-import type { Entry, EntryKind, SessionTicket } from '../contracts/index.ts';
+import type { EntryKind, SessionTicket } from '../contracts/index.ts';
+import type { Entry } from '../contracts/message.ts';
 
 /**
  * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. An entry is written with version 2 only

@@ -1,7 +1,8 @@
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { itemsMax } from '../bytes/byte-writer.ts';
 import { block, checked, type Layout, list, number, record, round, storedAs } from '../bytes/layout.ts';
-import type { Entry, Proposal } from '../contracts/index.ts';
+import type { Proposal } from '../contracts/index.ts';
+import type { Entry } from '../contracts/message.ts';
 import { unknownVersionText } from '../internal/format-exchange.ts';
 import { addToRuns, proposalsOf, type ReadonlyRun, type Run } from '../protocol/terms/run.ts';
 import { entryFrom, entryVersion } from './entry.ts';

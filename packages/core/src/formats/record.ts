@@ -15,7 +15,8 @@ import {
 } from '../bytes/layout.ts';
 import type { LogRecord } from '../contracts/index.ts';
 import { StorageError } from '../contracts/index.ts';
-import type { AcceptRecord, DurableRecord, EntriesRecord } from '../protocol/index.ts';
+import type { DurableRecord } from '../protocol/index.ts';
+import type { AcceptRecord, EntriesRecord } from '../protocol/terms/durable-record.ts';
 import { proposalsOf, type ReadonlyRun } from '../protocol/terms/run.ts';
 import { founding } from './members.ts';
 import { readEntry, run, runsOf } from './proposals.ts';

@@ -19,7 +19,9 @@ import {
 } from '../bytes/layout.ts';
 import type { CoordNum, Participation, Proposal, RoundNum, SnapshotSource } from '../contracts/index.ts';
 import { SnapshotError } from '../contracts/index.ts';
-import { type Epoch, type LogFacts, type SnapshotImage, sameCoordNum } from '../protocol/index.ts';
+import type { Epoch, SnapshotImage } from '../protocol/index.ts';
+import { sameCoordNum } from '../protocol/terms/coord-num.ts';
+import type { LogFacts } from '../protocol/terms/snapshot-image.ts';
 import { byNode, fact, founding, incarnations, members, nodeInfo } from './members.ts';
 import { proposals } from './proposals.ts';
 import { encodeSections, type Section, SectionReader } from './snapshot-sections.ts';

@@ -16,7 +16,10 @@ import {
   union,
   varint,
 } from '../bytes/layout.ts';
-import type { Entry, IncarnationId, MemberChange, NodeId, Rejoin, ReplacedEntry } from '../contracts/index.ts';
+import type { NodeId, ReplacedEntry } from '../contracts/index.ts';
+import type { MemberChange, Rejoin } from '../contracts/member-change.ts';
+import type { Entry } from '../contracts/message.ts';
+import type { IncarnationId } from '../contracts/numbers.ts';
 import { entryIdBytesMax, entryTypeBytesMax, makeEntry, payloadOf, typeBytesOf } from './entry.ts';
 import { member } from './members.ts';
 

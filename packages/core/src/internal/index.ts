@@ -1,19 +1,31 @@
 /** Code that the packages of paxakos share. It can change in any release. */
 
-export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
+export { useNativeBytes } from '../bytes/base64.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
 export { stateCodecOf } from '../bytes/state-codec.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
+export type { GuardedBids } from '../contracts/bid-guard.ts';
 export { markBinary } from '../contracts/binary-mark.ts';
+export type { NoQuorumReasons } from '../contracts/errors.ts';
+export type { Standby, Standbys } from '../contracts/format.ts';
+export type { ClientChannel, GoverningCluster, MandateSeen, OpenRounds } from '../contracts/internal-host.ts';
 export { defineInternalDecoration, type InternalHost, internalHost } from '../contracts/internal-host.ts';
-export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
+export type { EntryOfType } from '../contracts/log-entry.ts';
+export type { LoggedEntry } from '../contracts/logged-entry.ts';
+export type { MemberChange, Rejoin } from '../contracts/member-change.ts';
+export type { Entry } from '../contracts/message.ts';
+export type { IncarnationId } from '../contracts/numbers.ts';
+export type { Pace } from '../contracts/pace.ts';
+export { placeOf } from '../contracts/place-of.ts';
+export { recoveryAdvice } from '../contracts/recovery-advice.ts';
+export type { EntryOf, Starting } from '../node/runtime/node-options.ts';
+export { type FakeClock, fakeTime } from '../platform/fake-time.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';
-export { type DecodedMulticast, messageToNobody, ReceiverLists, readMulticast } from '../plugin-kit/receiver-lists.ts';
 export { fieldOf } from '../plugin-kit/thrown-fields.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
 export { causesOf, causesText, thrownText } from './causes.ts';
-export { cleanNames, type TypedNames } from './clean-names.ts';
+export { cleanNames } from './clean-names.ts';
 export { Estimate } from './estimate.ts';
 export {
   FormatExchange,
@@ -26,17 +38,10 @@ export {
 export { forwardedEntry } from './forwarded-entry.ts';
 export { refuseHiddenVariable } from './hidden-variable.ts';
 export { isSmallValue } from './is-small-value.ts';
-export { bypassSendQueue, KeptPlace, usesSendQueue } from './kept-place.ts';
-export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';
+export { KeptPlace, usesSendQueue } from './kept-place.ts';
+export { OutcomeSlot } from './outcome-slot.ts';
 export { type LongestWait, QueueWatch } from './queue-watch.ts';
-export {
-  type QueuedAppend,
-  SendQueue,
-  type SendQueueCaller,
-  type SendWindow,
-  type SessionName,
-  withEffect,
-} from './send-queue.ts';
+export { type QueuedAppend, SendQueue, type SendQueueCaller, type SessionName, withEffect } from './send-queue.ts';
 export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { afterThaw, isThenable, syncResult } from './state-results.ts';

@@ -1,5 +1,6 @@
 import { IdentityError, InvariantViolation } from '../contracts/index.ts';
-import { BrokenInvariant, IdentityConflict } from '../protocol/index.ts';
+import { IdentityConflict } from '../protocol/index.ts';
+import { BrokenInvariant } from '../protocol/terms/invariant.ts';
 
 /** Converts a protocol error to the error that an application sees. */
 export function failureOf(cause: unknown): unknown {

@@ -1,5 +1,5 @@
 import type { LifeId } from '../contracts/index.ts';
-import { hashId } from '../protocol/index.ts';
+import { hashId } from '../protocol/terms/cluster-id.ts';
 
 /** The number of digits at the end of an id that form its mark: a hash of the other digits and of a secret that the node's storage holds. */
 const markDigits = 8;

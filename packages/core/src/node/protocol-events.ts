@@ -1,7 +1,8 @@
 import type { AnyLogEntry, CommunicatorTrouble, PaxakosEvent, VoteSeen } from '../contracts/index.ts';
 import { DisorientedError } from '../contracts/index.ts';
 import { hasFakeTimers } from '../platform/real-time.ts';
-import type { Protocol, ProtocolEvent } from '../protocol/index.ts';
+import type { Protocol } from '../protocol/index.ts';
+import type { ProtocolEvent } from '../protocol/terms/effect.ts';
 import { voteData } from './append/append-errors.ts';
 import type { Applier } from './apply/applier.ts';
 import type { LeaderWatch } from './health/leader-watch.ts';

@@ -1,4 +1,5 @@
-import type { FoundingSnapshot, IncarnationId, NodeInfo } from '../contracts/index.ts';
+import type { FoundingSnapshot, NodeInfo } from '../contracts/index.ts';
+import type { IncarnationId } from '../contracts/numbers.ts';
 import { readEntry } from '../formats/proposals.ts';
 import { changeOf, noopEntry, rejoinEntry, replacedBy, replacementEntry } from '../formats/system-entries.ts';
 import type { Origin, ProtocolSettings } from '../protocol/index.ts';

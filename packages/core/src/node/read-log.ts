@@ -1,4 +1,5 @@
-import type { LoggedEntry, RoundNum, RoundRange } from '../contracts/index.ts';
+import type { RoundNum, RoundRange } from '../contracts/index.ts';
+import type { LoggedEntry } from '../contracts/logged-entry.ts';
 import { typeOf } from '../formats/entry.ts';
 import type { NodeCore } from './node-core.ts';
 import { readHistory } from './runtime/read-history.ts';

@@ -1,5 +1,5 @@
 import type { CommunicatorTrouble } from '../contracts/index.ts';
-import type { DiskReport, ProtocolEvent } from '../protocol/index.ts';
+import type { DiskReport, ProtocolEvent } from '../protocol/terms/effect.ts';
 import { voteData } from './append/append-errors.ts';
 import type { HealthCheck } from './health/health-check.ts';
 import { shortageOf } from './health/slowness.ts';

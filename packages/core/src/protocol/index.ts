@@ -1,19 +1,23 @@
 /** The pure protocol, for simulators. It is not covered by semantic versioning, and may change in any release. */
 
-export { NumberMap } from './collections/number-map.ts';
-export { supportedAt } from './lead/heartbeat.ts';
-export { PromiseCoverage } from './lead/promise-coverage.ts';
 export { Protocol } from './protocol.ts';
-export type { ProtocolStatus, ProtocolView } from './state/protocol-view.ts';
+export type { ProtocolView } from './state/protocol-view.ts';
 export { Window } from './state/window.ts';
-export { clusterIdOf, hashId } from './terms/cluster-id.ts';
-export { compareCoordNums, greaterCoordNum, nextCoordNum, sameCoordNum } from './terms/coord-num.ts';
-export type * from './terms/durable-record.ts';
-export type * from './terms/effect.ts';
+export { clusterIdOf } from './terms/cluster-id.ts';
+export { compareCoordNums } from './terms/coord-num.ts';
+export type { DurableRecord, IdentityRecord } from './terms/durable-record.ts';
+export type { Effect } from './terms/effect.ts';
 export { fingerprint, type Replacer } from './terms/fingerprint.ts';
-export type * from './terms/input.ts';
-export { BrokenInvariant, type ConflictKind, IdentityConflict } from './terms/invariant.ts';
-export { hasAnswers, majorityOf, spareVotes } from './terms/quorum.ts';
-export { sameBytes } from './terms/same-bytes.ts';
-export * from './terms/settings.ts';
-export type * from './terms/snapshot-image.ts';
+export type { Input, StateReport } from './terms/input.ts';
+export { type ConflictKind, IdentityConflict } from './terms/invariant.ts';
+
+export {
+  defaultTuning,
+  type EncodedCandidateVote,
+  type EncodedProposalVote,
+  type Origin,
+  type ProtocolSettings,
+  type SystemEntries,
+  type VoterHooks,
+} from './terms/settings.ts';
+export type { Epoch, SnapshotImage } from './terms/snapshot-image.ts';

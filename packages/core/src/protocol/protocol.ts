@@ -1,4 +1,5 @@
-import type { CoordNum, Founding, IncarnationId, NodeId, NodeInfo, RoundNum } from '../contracts/index.ts';
+import type { CoordNum, Founding, NodeId, NodeInfo, RoundNum } from '../contracts/index.ts';
+import type { IncarnationId } from '../contracts/numbers.ts';
 import { Admission } from './calls/admission.ts';
 import { Reads } from './calls/reads.ts';
 import { AcceptorHandler } from './follow/acceptor-handler.ts';

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import type {
   CoordNum,
-  Entry,
   Founding,
   Incarnations,
   Member,
-  MemberChange,
   MemberFact,
   Message,
   NodeInfo,
   Proposal,
 } from '../../src/contracts/index.ts';
+import type { MemberChange } from '../../src/contracts/member-change.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
 
 const safeMax = Number.MAX_SAFE_INTEGER;

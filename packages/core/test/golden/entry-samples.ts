@@ -1,5 +1,6 @@
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
-import type { Entry, MemberChange } from '../../src/contracts/index.ts';
+import type { MemberChange } from '../../src/contracts/member-change.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
 import { memberChangeEntry, noopEntry, rejoinEntry, replacementEntry } from '../../src/formats/system-entries.ts';
 import { hello, incarnation } from '../communicator/samples.ts';

@@ -2,7 +2,8 @@
 // was committed.
 import test from 'ava';
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
-import type { CoordNum, Entry, RoundRange, Storage } from '../../src/contracts/index.ts';
+import type { CoordNum, RoundRange, Storage } from '../../src/contracts/index.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
 import { encodeRecord } from '../../src/formats/record.ts';
 import { readHistory } from '../../src/node/runtime/read-history.ts';

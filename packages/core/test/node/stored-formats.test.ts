@@ -1,7 +1,8 @@
 // Goal: a member declares only the stored formats that all its standbys read, and what it has declared outlasts a restart of the others.
 // Method: states with a format, and standbys that the test adds and removes, on a virtual network.
 import test from 'ava';
-import { defineDecoration, type Format, type Standby, type Standbys } from '../../src/index.ts';
+import type { Standby, Standbys } from '../../src/contracts/format.ts';
+import { defineDecoration, type Format } from '../../src/index.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 

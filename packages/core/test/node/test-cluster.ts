@@ -1,16 +1,16 @@
+import type { OpenRounds } from '../../src/contracts/internal-host.ts';
 import {
   createNode as createPlainNode,
   type NodeOptions,
-  type OpenRounds,
   type PaxakosEvent,
   type PaxakosNode,
   type Snapshot,
-  type Starting,
   type Storage,
   type Tuning,
 } from '../../src/index.ts';
 import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { type MemoryNetwork, memoryNetwork, volatileStorage } from '../../src/memory/index.ts';
+import type { Starting } from '../../src/node/runtime/node-options.ts';
 import { seeded, TestClock } from './test-clock.ts';
 import { TestDisk } from './test-disk.ts';
 import { type Ledger, ledgers, type Op } from './test-state.ts';

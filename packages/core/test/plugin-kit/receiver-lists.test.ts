@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { ReceiverLists, readMulticast } from '../../src/internal/index.ts';
+import { ReceiverLists, readMulticast } from '../../src/plugin-kit/receiver-lists.ts';
 
 const id = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 20 });
 

@@ -2,9 +2,9 @@ import test from 'ava';
 import fc from 'fast-check';
 import type { Proposal, RoundNum } from '../../src/contracts/index.ts';
 import { readEntry } from '../../src/formats/proposals.ts';
-import { BrokenInvariant } from '../../src/protocol/index.ts';
 import { EffectBuffer } from '../../src/protocol/state/effect-buffer.ts';
 import { Learner } from '../../src/protocol/state/learner.ts';
+import { BrokenInvariant } from '../../src/protocol/terms/invariant.ts';
 import { entryOf } from './support/entries.ts';
 
 const number = { counter: 1, node: 'a', life: 'A1' };

@@ -1,8 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
 import type { CoordNum } from '../../src/contracts/index.ts';
-import { compareCoordNums, greaterCoordNum, majorityOf, nextCoordNum, sameCoordNum } from '../../src/protocol/index.ts';
-import { votesIn } from '../../src/protocol/terms/quorum.ts';
+import { compareCoordNums } from '../../src/protocol/index.ts';
+import { greaterCoordNum, nextCoordNum, sameCoordNum } from '../../src/protocol/terms/coord-num.ts';
+import { majorityOf, votesIn } from '../../src/protocol/terms/quorum.ts';
 
 const numbers: fc.Arbitrary<CoordNum> = fc.record({
   counter: fc.integer({ min: 0, max: 3 }),

@@ -1,7 +1,7 @@
 // If the code of a node does not handle an entry, the node applies neither this entry nor any later one. It still votes, and
 // keeps its state and the log.
 import test from 'ava';
-import type { Entry } from '../../src/contracts/index.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import { textOf } from './support/entries.ts';
 import type { TestSnapshot } from './support/test-state.ts';
 import { World, type WorldOptions } from './support/world.ts';

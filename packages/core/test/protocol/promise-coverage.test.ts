@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { PromiseCoverage } from '../../src/protocol/index.ts';
+import { PromiseCoverage } from '../../src/protocol/lead/promise-coverage.ts';
 
 const rounds = 12;
 const beyond = Number.MAX_SAFE_INTEGER;

@@ -2,8 +2,10 @@
 // some voter hooks reject every entry of one kind. The tests lose or delay the messages on which the decision of the leader
 // depends.
 import test from 'ava';
-import type { CoordNum, Entry, NodeId } from '../../src/contracts/index.ts';
-import type { AttemptFailure, ProtocolEvent, VoterHooks } from '../../src/protocol/index.ts';
+import type { CoordNum, NodeId } from '../../src/contracts/index.ts';
+import type { Entry } from '../../src/contracts/message.ts';
+import type { VoterHooks } from '../../src/protocol/index.ts';
+import type { AttemptFailure, ProtocolEvent } from '../../src/protocol/terms/effect.ts';
 import { changeEntry, noop, textOf, willingVoter } from './support/entries.ts';
 import { World, type WorldOptions } from './support/world.ts';
 

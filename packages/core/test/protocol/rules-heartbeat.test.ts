@@ -2,7 +2,7 @@
 // test controls.
 import test from 'ava';
 import type { CoordNum, Message } from '../../src/contracts/index.ts';
-import { supportedAt } from '../../src/protocol/index.ts';
+import { supportedAt } from '../../src/protocol/lead/heartbeat.ts';
 import { World } from './support/world.ts';
 
 const number = (counter: number, node: string): CoordNum => ({ counter, node, life: `${node.toUpperCase()}1` });

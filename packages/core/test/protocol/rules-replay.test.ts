@@ -1,7 +1,8 @@
 // Goal: after a restart, a node knows everything that it knew before, and nothing that is false. Method: nodes crash at chosen
 // moments. Then the tests check the data of these nodes, their messages, and the entries that they apply.
 import test from 'ava';
-import type { CoordNum, Entry, Message } from '../../src/contracts/index.ts';
+import type { CoordNum, Message } from '../../src/contracts/index.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import type { DurableRecord } from '../../src/protocol/index.ts';
 import { entryOf, textOf, willingVoter } from './support/entries.ts';
 import { World } from './support/world.ts';

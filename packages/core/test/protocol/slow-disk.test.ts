@@ -2,7 +2,7 @@
 // a node, and count the bytes that are waiting to be written.
 import test from 'ava';
 import type { NodeId } from '../../src/contracts/index.ts';
-import type { ProtocolEvent, Settlement } from '../../src/protocol/index.ts';
+import type { ProtocolEvent, Settlement } from '../../src/protocol/terms/effect.ts';
 import { entryOf } from './support/entries.ts';
 import { World, type WorldOptions } from './support/world.ts';
 

@@ -1,6 +1,8 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { Entry, Founding, MemberChange } from '../../src/contracts/index.ts';
+import type { Founding } from '../../src/contracts/index.ts';
+import type { MemberChange } from '../../src/contracts/member-change.ts';
+import type { Entry } from '../../src/contracts/message.ts';
 import { Window } from '../../src/protocol/index.ts';
 import { changeEntry, entryOf, idsIn, noop, systemEntries, textOf } from './support/entries.ts';
 import { LogModel } from './support/log-model.ts';

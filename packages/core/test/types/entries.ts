@@ -5,7 +5,6 @@ import {
   applyWith,
   type Commit,
   createNode,
-  type EntryOf,
   type LogEntry,
   type OutcomeOf,
   type PaxakosEvent,
@@ -13,6 +12,7 @@ import {
   type State,
 } from '../../src/index.ts';
 import { memoryNetwork } from '../../src/memory/index.ts';
+import type { EntryOf } from '../../src/node/runtime/node-options.ts';
 import { holds, type Same } from './same.ts';
 
 type Op =

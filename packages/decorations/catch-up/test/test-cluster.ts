@@ -5,9 +5,9 @@ import {
   type NodeOptions,
   type PaxakosEvent,
   type PaxakosNode,
-  type Starting,
   type Storage,
 } from '@paxakos/core';
+import type { Starting } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { noteEvents, RunningCluster } from '@paxakos/testing';
 import { type CatchUp, type CatchUpOptions, catchUp } from '../src/index.ts';

@@ -1,13 +1,6 @@
-import type {
-  AnyLogEntry,
-  BidVerdict,
-  Channel,
-  DueTimer,
-  GuardedBids,
-  NodeId,
-  NodeInfo,
-} from '@paxakos/core/contracts';
+import type { AnyLogEntry, BidVerdict, Channel, DueTimer, NodeId, NodeInfo } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
+import type { GuardedBids } from '@paxakos/core/internal';
 import { type InternalHost, markedVersionOf } from '@paxakos/core/internal';
 import { isEntryRefusal } from '@paxakos/errors/internal';
 import { type Answer, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';

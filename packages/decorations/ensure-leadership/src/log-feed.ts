@@ -1,4 +1,5 @@
-import type { DecorationHost, GuardedBids, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { DecorationHost, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { GuardedBids } from '@paxakos/core/internal';
 import { realTime } from '@paxakos/core/plugin-kit';
 
 /** A member that stays behind gets entries for at least one in this many of its requests. */

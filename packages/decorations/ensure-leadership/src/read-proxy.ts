@@ -1,5 +1,5 @@
-import type { GuardedBids, NodeInfo } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
+import type { NodeInfo } from '@paxakos/core/contracts';
+import type { GuardedBids, InternalHost } from '@paxakos/core/internal';
 import type { ReadMessage } from './canvass-message.ts';
 
 /** The maximum number of reads in progress for other members. Further requests are dropped, and their senders repeat them. */

@@ -1,5 +1,5 @@
-import type { AnyLogEntry, DueTimer, EventOfType, Pace, PaxakosEvent } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
+import type { AnyLogEntry, DueTimer, EventOfType, PaxakosEvent } from '@paxakos/core/contracts';
+import type { InternalHost, Pace } from '@paxakos/core/internal';
 import type { Connectivity } from './connectivity.ts';
 import { findMajority } from './find-majority.ts';
 

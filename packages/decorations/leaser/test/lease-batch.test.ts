@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import fc from 'fast-check';
-import { type BatchOutcome, type ClaimRequest, decodeLeaseBatch, type LeaseBatch, LeaseTable } from '../src/index.ts';
-import { batchEntry } from '../src/table/lease-batch.ts';
+import { type ClaimRequest, LeaseTable } from '../src/index.ts';
+import { type BatchOutcome, batchEntry, decodeLeaseBatch, type LeaseBatch } from '../src/table/lease-batch.ts';
 import { release, take } from './lease-entries.ts';
 
 const request = (claim: string, others: Partial<ClaimRequest> = {}): ClaimRequest => ({

@@ -1,6 +1,6 @@
 // Goal: a portable lease lasts for as long as any member has promised, and no longer than its holder renews it. Method: virtual time.
 import test from 'ava';
-import type { PortableLeases } from '../src/index.ts';
+import type { PortableLeases } from '../src/portable-leases.ts';
 import { startedCluster } from './lease-cluster.ts';
 
 async function holding() {

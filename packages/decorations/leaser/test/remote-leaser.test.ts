@@ -3,7 +3,9 @@
 import { OutcomeSlot } from '@paxakos/core/internal';
 import { flushMicrotasks, seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { LeaseTable, RemoteLeaser, sessionReport } from '../src/index.ts';
+import { LeaseTable } from '../src/index.ts';
+import { RemoteLeaser } from '../src/remote/remote-leaser.ts';
+import { sessionReport } from '../src/remote/session-report.ts';
 
 function remote() {
   const clock = new TestClock();

@@ -1,7 +1,8 @@
 // Goal: a revoked claim keeps its leases until it is removed, is hidden from its process, and outlasts a snapshot.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
-import { claimDetails, type LeaseClaim, LeaseTable, sessionReport } from '../src/index.ts';
+import { claimDetails, type LeaseClaim, LeaseTable } from '../src/index.ts';
+import { sessionReport } from '../src/remote/session-report.ts';
 import { release, take } from './lease-entries.ts';
 
 const revoke = (table: LeaseTable, tokenMin: unknown, tokenMax: unknown = tokenMin): number =>

@@ -3,9 +3,11 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { seeded } from '@paxakos/testing';
 import test from 'ava';
-import { type BatchOutcome, type LeaseBatch, LeaseTable, SessionFeeds } from '../src/index.ts';
+import { LeaseTable } from '../src/index.ts';
+import { SessionFeeds } from '../src/remote/session-feeds.ts';
 import { SessionMirror } from '../src/remote/session-mirror.ts';
 import { PositionWatch } from '../src/session/position-watch.ts';
+import type { BatchOutcome, LeaseBatch } from '../src/table/lease-batch.ts';
 import { batchEntry } from '../src/table/lease-batch.ts';
 import { entryOf, release } from './lease-entries.ts';
 

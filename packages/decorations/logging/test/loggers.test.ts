@@ -7,7 +7,8 @@ import { TestClock, until } from '@paxakos/testing';
 import test from 'ava';
 import { pino } from 'pino';
 import winston from 'winston';
-import { type LoggerOption, ProblemLog } from '../src/index.ts';
+import type { LoggerOption } from '../src/index.ts';
+import { ProblemLog } from '../src/problem-log.ts';
 
 const levels = ['error', 'warn', 'info', 'debug'] as const;
 const message = 'the lock "%s 100%d" is lost';

@@ -6,7 +6,8 @@ import { applyWith, type LogEntry } from '@paxakos/core';
 import { heartbeats } from '@paxakos/heartbeats';
 import { add, DecoratedCluster, TestClock, TestDisk, testStates } from '@paxakos/testing';
 import test from 'ava';
-import { type Logger, logging, ProblemLog } from '../src/index.ts';
+import { type Logger, logging } from '../src/index.ts';
+import { ProblemLog } from '../src/problem-log.ts';
 
 function collector() {
   const lines: string[] = [];

@@ -1,12 +1,5 @@
-import type {
-  CoordNum,
-  GoverningCluster,
-  IncarnationId,
-  MandateSeen,
-  NodeId,
-  OpenRounds,
-  VoteSeen,
-} from '@paxakos/core/contracts';
+import type { CoordNum, NodeId, VoteSeen } from '@paxakos/core/contracts';
+import type { GoverningCluster, IncarnationId, MandateSeen, OpenRounds } from '@paxakos/core/internal';
 import { ClockRateMonitor } from './clock-rate-monitor.ts';
 import { type DualClock, type Moment, momentAfter } from './dual-clock.ts';
 import { grantOf } from './grant.ts';

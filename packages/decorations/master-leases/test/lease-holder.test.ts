@@ -1,6 +1,7 @@
 // Goal: a leader counts only promises of the right incarnations, in the right clusters, and only until they end. Method: a lease
 // holder without a node; the test supplies the votes.
-import type { CoordNum, GoverningCluster, VoteSeen } from '@paxakos/core';
+import type { CoordNum, VoteSeen } from '@paxakos/core';
+import type { GoverningCluster } from '@paxakos/core/internal';
 import test from 'ava';
 import { DualClock } from '../src/dual-clock.ts';
 import { LeaseHolder } from '../src/lease-holder.ts';

@@ -1,6 +1,8 @@
 // Goal: before and after a lease read, the reader checks the mandate, the rounds that it covers, the applied rounds and the time.
 // Method: a reader without a node; the test sets the facts that the reader checks.
-import type { MandateSeen, ReadFunction } from '@paxakos/core';
+
+import type { ReadFunction } from '@paxakos/core';
+import type { MandateSeen } from '@paxakos/core/internal';
 import test from 'ava';
 import { DualClock } from '../src/dual-clock.ts';
 import { LeaseHolder } from '../src/lease-holder.ts';

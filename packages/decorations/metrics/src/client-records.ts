@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import type { AsyncService, RecordBatch, Recorded } from '@paxakos/link';
+import type { AsyncService } from '@paxakos/link';
+import type { RecordBatch, Recorded } from '@paxakos/link/internal';
 
 /** Adds `count` records, whose amounts add up to `sum`, to one metric. `label` is empty if the metric has none. */
 export type Recorder = (sum: number, label: string, count: number) => void;

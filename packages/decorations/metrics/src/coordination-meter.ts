@@ -1,5 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import type { ClientServices, InstalledRecipe, Probe, ProbeReading } from '@paxakos/link';
+import type { ClientServices, InstalledRecipe, ProbeReading } from '@paxakos/link';
+import type { Probe } from '@paxakos/link/internal';
 import { type Recorder, recordService } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';
 import { type Samples, single } from './families.ts';

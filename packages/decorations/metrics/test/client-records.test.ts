@@ -1,7 +1,8 @@
 // Goal: what a client records reaches the metrics of its member, once and at a bounded rate. Method: a member and a client on a virtual
 // clock.
 import { clients } from '@paxakos/client';
-import { connectCoordinated, coordinated, defineRecipe, type RecipeContext } from '@paxakos/coordination';
+import { coordinated, defineRecipe, type RecipeContext } from '@paxakos/coordination';
+import { connectCoordinated } from '@paxakos/coordination/internal';
 import { createNode } from '@paxakos/core';
 import test from 'ava';
 import { metrics } from '../src/index.ts';

@@ -1,3 +1,2 @@
-export { entryChecks } from './entry-checks.ts';
-export type { EntrySchemas, FieldsResult, FieldsSchema } from './entry-schemas.ts';
+export type { EntrySchemas, FieldsSchema } from './entry-schemas.ts';
 export { schemas } from './schemas.ts';

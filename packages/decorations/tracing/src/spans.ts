@@ -8,7 +8,7 @@ import {
   trace,
 } from '@opentelemetry/api';
 import { type AppendFunction, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
-import type { Observer } from '@paxakos/link';
+import type { Observer } from '@paxakos/link/internal';
 
 interface SpanPlan<Result> {
   readonly name: string;

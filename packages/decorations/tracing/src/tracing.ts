@@ -8,7 +8,7 @@ import {
   optional,
 } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import type { Probe } from '@paxakos/link';
+import type { Probe } from '@paxakos/link/internal';
 import { Spans } from './spans.ts';
 
 /** The options of `tracing` and `traceClient`. */

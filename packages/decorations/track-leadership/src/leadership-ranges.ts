@@ -1,4 +1,5 @@
-import type { CoordNum, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { GoverningCluster } from '@paxakos/core/internal';
 import type { LeaderRange } from './leadership-view.ts';
 
 /** The rounds that one node leads under one coordination number. The node that leads them is called the number's owner. */

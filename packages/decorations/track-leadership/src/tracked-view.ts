@@ -1,5 +1,5 @@
-import type { CoordNum, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
+import type { CoordNum, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { GoverningCluster, InternalHost } from '@paxakos/core/internal';
 import { LeadershipRanges } from './leadership-ranges.ts';
 import type { LeaderRange, LeadershipView } from './leadership-view.ts';
 

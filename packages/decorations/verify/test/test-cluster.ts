@@ -6,8 +6,8 @@ import {
   type NodeOptions,
   type PaxakosEvent,
   type PaxakosNode,
-  type Starting,
 } from '@paxakos/core';
+import type { Starting } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { noteEvents, RunningCluster, type TestDisk } from '@paxakos/testing';
 import { type Check, type Verify, type VerifyOptions, verify } from '../src/index.ts';

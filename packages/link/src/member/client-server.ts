@@ -1,5 +1,4 @@
 import {
-  type ClientChannel,
   type DueTimer,
   isPaxakosError,
   type Member,
@@ -8,7 +7,7 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
+import type { ClientChannel, InternalHost } from '@paxakos/core/internal';
 import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { Resequencer } from '@paxakos/requests';
 import {

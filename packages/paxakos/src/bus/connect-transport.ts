@@ -1,6 +1,7 @@
 import type { Transport } from '@paxakos/core';
 import { connectTransport as connectWith } from '@paxakos/core/connect';
-import { isUrl, splitAddress } from '@paxakos/settings';
+import { splitAddress } from '@paxakos/settings';
+import { isUrl } from '@paxakos/settings/internal';
 import { transportFromUrl } from '@paxakos/transport-tcp';
 import { loadAdapter } from './load-adapter.ts';
 import { loadPackage } from './load-package.ts';

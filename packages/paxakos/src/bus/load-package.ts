@@ -31,10 +31,10 @@ export async function loadPackage(names: readonly string[]): Promise<LoadedPacka
   return undefined;
 }
 
-/** Loads the small entry point `@paxakos/admin/local`, which the tarball of `paxakos` includes. Resolves to `undefined` if it is missing. */
+/** Loads the small entry point `@paxakos/admin/internal/local`, which the tarball of `paxakos` includes. Resolves to `undefined` if it is missing. */
 export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undefined> {
   try {
-    return await import('@paxakos/admin/local');
+    return await import('@paxakos/admin/internal/local');
   } catch (error) {
     if (isMissing(error, '@paxakos/admin')) return undefined;
     throw doesNotLoad('@paxakos/admin', error);

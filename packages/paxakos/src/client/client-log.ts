@@ -1,7 +1,7 @@
 import type { ClientEvent } from '@paxakos/client';
 import { isPaxakosError } from '@paxakos/core';
 import { thrownText } from '@paxakos/core/internal';
-import type { ProblemLog } from '@paxakos/logging';
+import type { ProblemLog } from '@paxakos/logging/internal';
 
 /** Logs an event of a client, if an operator should know about it. */
 export function logClientEvent(log: ProblemLog, event: ClientEvent): void {

@@ -1,8 +1,10 @@
 import type { ConnectOptions, ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, QueryCalls, RecipeApis } from '@paxakos/coordination';
+import type { QueryCalls, RecipeApis } from '@paxakos/coordination';
+import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/internal';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import type { LoggerOption } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
 import { checkAnyMember } from '../bus/check-reach.ts';
 import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-transport.ts';
 import { loadMember } from '../member/load-member.ts';

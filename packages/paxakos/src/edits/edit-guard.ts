@@ -4,7 +4,7 @@ import type { AnyLogEntry, AnyState, ApplyContext, Clock, RoundNum, Storage } fr
 import { isPaxakosError } from '@paxakos/core';
 import type { DecorationProblem } from '@paxakos/core/contracts';
 import { afterThaw, type InternalHost, isThenable, syncResult } from '@paxakos/core/internal';
-import type { ProblemLog } from '@paxakos/logging';
+import type { ProblemLog } from '@paxakos/logging/internal';
 import { cleanSetting } from '@paxakos/settings';
 import {
   accepted,

@@ -2,7 +2,7 @@
 import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StoredSnapshot } from '@paxakos/core';
-import { files, shareFile } from '@paxakos/storage-fs/shared';
+import { files, shareFile } from '@paxakos/storage-fs/internal';
 
 /** Whether `thaw` has lost a part of the snapshot, or has only converted it. */
 type Kind = 'lost' | 'converted';

@@ -11,7 +11,8 @@ import {
   systemClock,
 } from '@paxakos/core';
 import { defineInternalDecoration } from '@paxakos/core/internal';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import type { LoggerOption } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
 import { type DefinedMember, definedKey } from '../member/member-definition.ts';
 import { loadedDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RoundNum } from '@paxakos/core';
-import { isShortage, shareFile } from '@paxakos/storage-fs/shared';
+import { isShortage, shareFile } from '@paxakos/storage-fs/internal';
 import {
   type JournalHead,
   journalName,

@@ -1,6 +1,7 @@
 // Reads the id, the address and the peers of a member from flags and environment variables.
 import { InvalidError, type Member } from '@paxakos/core/contracts';
-import { cleanSetting, hostText, readHost, showText } from '@paxakos/settings';
+import { cleanSetting, readHost, showText } from '@paxakos/settings';
+import { hostText } from '@paxakos/settings/internal';
 import { bothSet, integerOf, type Setting, type SettingSource, withoutLogin, wrongSetting } from './setting-source.ts';
 
 /** The identity of a member, and how it reaches its cluster. */

@@ -1,3 +1,3 @@
 /** The settings that the command line shares with `clusterFromEnvironment`. This entry point is not for programs. */
-export { type ClusterSettings, clusterSettingsOf, membersOf } from './cluster-settings.ts';
-export { contentOf, type Environment, integerOf, type Setting, SettingSource } from './setting-source.ts';
+export { clusterSettingsOf, membersOf } from './cluster-settings.ts';
+export { contentOf, integerOf, type Setting, SettingSource } from './setting-source.ts';

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { refuseHiddenVariable } from '@paxakos/core/internal';
-import { cleanSetting, showPath, showText } from '@paxakos/settings';
+import { cleanSetting, showText } from '@paxakos/settings';
+import { showPath } from '@paxakos/settings/internal';
 
 /** Variables by name, such as `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;

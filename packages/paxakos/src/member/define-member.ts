@@ -1,5 +1,5 @@
 import type { ClientRequest } from '@paxakos/client';
-import type { QueryFunctions } from '@paxakos/coordination';
+import type { QueryFunctions } from '@paxakos/coordination/internal';
 import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxakos/core';
 import { afterThaw } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';

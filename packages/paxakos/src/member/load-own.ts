@@ -1,4 +1,4 @@
-import type { MemberVersion } from '@paxakos/coordination';
+import type { MemberVersion } from '@paxakos/coordination/internal';
 import { type AnyState, type Codec, jsonCodec, type StateFactory } from '@paxakos/core';
 import { type EntrySchemas, schemas as schemasDecoration } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
@@ -58,7 +58,7 @@ export async function loadOwn(
     const layers = { versionSwitch: [], entryChecks, queries: [], newestReads: [] };
     return { state, layers, guarded: (factory) => factory };
   }
-  const { typeGate, versionedFactory, versionLayers } = await import('@paxakos/coordination');
+  const { typeGate, versionedFactory, versionLayers } = await import('@paxakos/coordination/internal');
   const whole = { ...member, state, schemas } as MemberParts;
   const versions = await withThawTrials(versionsOf(whole), codec);
   const { below, above, guarded } = typeGate(handledTypesOf(whole));

@@ -1,5 +1,6 @@
 import type { ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
+import type { QueryCalls } from '@paxakos/coordination';
+import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { isPaxakosError } from '@paxakos/core';
 import { KeptPlace } from '@paxakos/core/internal';
 import { ExpiredWaits } from './expired-waits.ts';
@@ -17,7 +18,7 @@ type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
 export async function memberCalls(
   definition: DefinedMember,
 ): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<ManagedClient, 'append'>): void }> {
-  const { describedAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination');
+  const { describedAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination/internal');
   const types = entryTypesOf(definition.state) ?? [];
   const versions = versionsOf(definition);
   const expired = new ExpiredWaits();

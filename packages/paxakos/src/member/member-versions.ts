@@ -1,5 +1,5 @@
-import type { MemberVersion } from '@paxakos/coordination';
-import { entryChecks } from '@paxakos/schemas';
+import type { MemberVersion } from '@paxakos/coordination/internal';
+import { entryChecks } from '@paxakos/schemas/internal';
 import { type DefinedMember, entryTypesOf, type MemberParts } from './member-definition.ts';
 
 /** Returns a definition and those before it, the oldest first. */

@@ -2,7 +2,8 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidError, systemClock } from '@paxakos/core';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import type { LoggerOption } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
 import { carriedVersions } from './carried-packages.ts';
 import { type InstalledPackage, installedPackage, libraryModulePaths } from './installed-packages.ts';
 import { requireAt } from './require-at.ts';

@@ -1,4 +1,5 @@
-import type { AnyState, Decoration, EntryOf, Needs, ReadsState } from '@paxakos/core';
+import type { AnyState, Decoration, Needs, ReadsState } from '@paxakos/core';
+import type { EntryOf } from '@paxakos/core/internal';
 
 /** A decoration in the option `decorations`, for a node with the state `S`. It may have any API, and may depend on any other decorations. */
 export interface AddedDecoration<S extends AnyState>

@@ -53,6 +53,7 @@ export async function loadCoordination({
     throw new DecorationError('PAXAKOS_DECORATION_MISSING', `the recipe "${lacking}" needs the option locks: true`);
   if (lockOptions === false && maps === undefined) return { state, decorations: [] };
   const coordination = await import('@paxakos/coordination');
+  const { outsideTransactions } = await import('@paxakos/coordination/internal');
   const decorations: object[] = [];
   if (lockOptions !== false) decorations.push(coordination.locks(lockOptions === true ? {} : lockOptions));
   if (elections) decorations.push(coordination.elections());
@@ -65,6 +66,6 @@ export async function loadCoordination({
   return {
     state: isInvalid ? state : coordination.coordinated(state as never),
     decorations: decorations as FeatureDecoration[],
-    equipped: (target) => coordination.outsideTransactions('', target, ['append']),
+    equipped: (target) => outsideTransactions('', target, ['append']),
   };
 }

@@ -1,6 +1,6 @@
 import { type AnyState, defineDecoration, type StateFactory } from '@paxakos/core';
 import { spelledFlags } from '@paxakos/core/internal';
-import { isFsStorage } from '@paxakos/storage-fs/shared';
+import { isFsStorage } from '@paxakos/storage-fs/internal';
 import type { GuardedParts, GuardOptions } from '../edits/guard-edits.ts';
 
 /**

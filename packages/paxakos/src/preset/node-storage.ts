@@ -1,8 +1,9 @@
 // The options `storage` and `storageWaitMs` of `startNode`.
 import { InvalidError, isPaxakosError, type Storage, StorageError, systemClock } from '@paxakos/core';
 import { checkedMs } from '@paxakos/core/plugin-kit';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
-import { isUrl } from '@paxakos/settings';
+import type { LoggerOption } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
+import { isUrl } from '@paxakos/settings/internal';
 import { type DirectoryWait, fsStorage } from '@paxakos/storage-fs';
 
 type StorageOption = string | URL | Storage | false | undefined;

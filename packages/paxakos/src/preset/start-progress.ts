@@ -1,6 +1,7 @@
 // Logs the progress of a slow start. A large directory takes a minute to load, and an operator might restart a silent process as hung.
 import { type Clock, type Storage, type StorageProgress, systemClock } from '@paxakos/core';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import type { LoggerOption } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging/internal';
 
 /** The time before the first progress message, and between two messages, in milliseconds. */
 const reportMs = 5_000;

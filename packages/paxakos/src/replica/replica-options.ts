@@ -1,4 +1,4 @@
-import type { ClientRecipe } from '@paxakos/coordination';
+import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyState, flagsFromEnvironment, InvalidError, type NodeOptions, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';

@@ -2,8 +2,8 @@ import type { ClientEvent, ClientProblem, ManagedClient } from '@paxakos/client'
 import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
-import { ProblemLog } from '@paxakos/logging';
-import { isShortage, type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
+import { ProblemLog } from '@paxakos/logging/internal';
+import { isShortage, type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/internal';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
 import { FeedClient } from './cache/feed-client.ts';

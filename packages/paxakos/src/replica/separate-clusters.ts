@@ -1,6 +1,6 @@
 import { isatty } from 'node:tty';
 import { InvalidError } from '@paxakos/core';
-import { holdsData, isTestRun } from '@paxakos/storage-fs/shared';
+import { holdsData, isTestRun } from '@paxakos/storage-fs/internal';
 
 /** Platforms that give each instance of a program its own disk. Each key is an environment variable that identifies the platform. */
 const platforms = {

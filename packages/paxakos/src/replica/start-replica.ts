@@ -1,8 +1,9 @@
 import { getEnvironmentData } from 'node:worker_threads';
 import type { ClientHealth, ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, QueryCalls, RecipeApis } from '@paxakos/coordination';
+import type { QueryCalls, RecipeApis } from '@paxakos/coordination';
+import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
-import { directoryLocator } from '@paxakos/storage-fs/shared';
+import { directoryLocator } from '@paxakos/storage-fs/internal';
 import { loadMember } from '../member/load-member.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
 import type { UnseenMaps } from '../member/unseen-maps.ts';

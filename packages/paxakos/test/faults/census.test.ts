@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeStatus } from '@paxakos/admin';
 import { memoryNetwork } from '@paxakos/core/memory';
-import { files } from '@paxakos/storage-fs/shared';
+import { files } from '@paxakos/storage-fs/internal';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
-import { connect, type MemberClient, type QueryError, startNode, startReplica } from '../../src/index.ts';
+import type { MemberClient } from '../../src/client/connect.ts';
+import { connect, type QueryError, startNode, startReplica } from '../../src/index.ts';
 import { fee, member, pay } from '../bank.ts';
 
 type Entrance = Pick<MemberClient<typeof member>, 'query' | 'watch' | 'maps' | 'locks' | 'schedules' | 'presence'> & {

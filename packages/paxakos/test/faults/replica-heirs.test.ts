@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { files } from '@paxakos/storage-fs/shared';
+import { files } from '@paxakos/storage-fs/internal';
 import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';

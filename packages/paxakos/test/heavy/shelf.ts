@@ -1,5 +1,7 @@
 // The member module of the tests of limits. The caller chooses the size of each result and outcome.
-import { applyWith, defineMember, type LogEntry, type MemberClient } from '../../src/index.ts';
+
+import type { MemberClient } from '../../src/client/connect.ts';
+import { applyWith, defineMember, type LogEntry } from '../../src/index.ts';
 
 type Fields = { outcomeBytes: number; padding: string };
 type Turn = LogEntry<'turn', Fields, string> | LogEntry<'report', Fields, string>;

@@ -1,4 +1,4 @@
-import { SortedKeys } from '@paxakos/coordination/jobs';
+import { SortedKeys } from '@paxakos/coordination/internal/jobs';
 
 /** An item that becomes due: a job, or the entry of a group in the round robin. */
 export interface Due {

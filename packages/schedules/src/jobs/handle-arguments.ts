@@ -1,5 +1,6 @@
-import { checkedSignal, type ValueSchema } from '@paxakos/coordination';
-import { jobPrefixOf } from '@paxakos/coordination/jobs';
+import type { ValueSchema } from '@paxakos/coordination';
+import { checkedSignal } from '@paxakos/coordination/internal';
+import { jobPrefixOf } from '@paxakos/coordination/internal/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { issuesText, validateWith } from '@paxakos/schemas/internal';

@@ -1,11 +1,12 @@
-import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
+import type { ClusterLink, SignalOptions } from '@paxakos/coordination';
+import type { Lock, VersionedMap } from '@paxakos/coordination/internal';
 import {
   type EnclosingRun,
   type JobPlan,
   type RunCalls,
   refusalOfDate,
   UnrecoverableError,
-} from '@paxakos/coordination/jobs';
+} from '@paxakos/coordination/internal/jobs';
 import { endWithin, whenAborted } from '@paxakos/core/plugin-kit';
 import { briefEnd } from '../record/error-quota.ts';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';

@@ -1,4 +1,4 @@
-import { SortedKeys } from '@paxakos/coordination/jobs';
+import { SortedKeys } from '@paxakos/coordination/internal/jobs';
 import { digitsOf, orderOf } from './due-order.ts';
 import type { JobGroup } from './job-group.ts';
 import type { QueuedJob } from './queued-job.ts';

@@ -1,4 +1,4 @@
-import { SortedKeys } from '@paxakos/coordination/jobs';
+import { SortedKeys } from '@paxakos/coordination/internal/jobs';
 import type { GroupPosition, QueuedJob } from './queued-job.ts';
 
 export type GroupedJob = QueuedJob & { readonly position: GroupPosition };

@@ -1,5 +1,5 @@
 import type { MemberContext, QueryWait } from '@paxakos/coordination';
-import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
+import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/internal/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';

@@ -1,4 +1,4 @@
-import { SortedKeys } from '@paxakos/coordination/jobs';
+import { SortedKeys } from '@paxakos/coordination/internal/jobs';
 import { DueOrder, orderOf } from './due-order.ts';
 import { GroupRoundRobin, type Moment } from './group-round-robin.ts';
 import { JobBacklog } from './job-backlog.ts';

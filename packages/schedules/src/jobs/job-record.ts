@@ -1,5 +1,5 @@
 // What the cluster stores for a job, and how runs change it. The functions are pure.
-import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination/jobs';
+import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination/internal/jobs';
 import type { HandleOptions, JobStatus } from '../jobs-api.ts';
 import { briefErrorBytes } from '../record/error-quota.ts';
 import { nextAttemptOf } from '../record/run-transitions.ts';

@@ -1,5 +1,12 @@
-import { leasesIn } from '@paxakos/coordination';
-import { claimDetails, jobLockOf, jobsMap, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
+import { leasesIn } from '@paxakos/coordination/internal';
+import {
+  claimDetails,
+  jobLockOf,
+  jobsMap,
+  mapsIn,
+  type SortedKeys,
+  type StoredKey,
+} from '@paxakos/coordination/internal/jobs';
 import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';

@@ -1,4 +1,5 @@
-import type { ClusterTime, SignalOptions, VersionedMap } from '@paxakos/coordination';
+import type { ClusterTime, SignalOptions } from '@paxakos/coordination';
+import type { VersionedMap } from '@paxakos/coordination/internal';
 import { abortable } from '../runs/waiting.ts';
 import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { positionOf } from './queued-job.ts';

@@ -1,5 +1,5 @@
-import type { Lock, VersionedMap } from '@paxakos/coordination';
-import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/jobs';
+import type { Lock, VersionedMap } from '@paxakos/coordination/internal';
+import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { JobRecord } from './job-record.ts';

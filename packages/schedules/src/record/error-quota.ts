@@ -1,6 +1,6 @@
 // The log accepts the result of a run even if the quota of jobs is full, so long errors could fill that quota. The members therefore tell the
 // workers when to store only brief errors.
-import type { MapContent } from '@paxakos/coordination/jobs';
+import type { MapContent } from '@paxakos/coordination/internal/jobs';
 import { shortened } from '../runs/error-text.ts';
 import type { RunEnd } from './schedule-record.ts';
 

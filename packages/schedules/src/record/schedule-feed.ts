@@ -1,4 +1,5 @@
-import type { KeyValue, VersionedMap } from '@paxakos/coordination';
+import type { KeyValue } from '@paxakos/coordination';
+import type { VersionedMap } from '@paxakos/coordination/internal';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 

@@ -1,10 +1,5 @@
-import {
-  type KeyValue,
-  type ListingRange,
-  type RecipeData,
-  reservedNames,
-  type TransactionMap,
-} from '@paxakos/coordination';
+import type { KeyValue, ListingRange, TransactionMap } from '@paxakos/coordination';
+import { type RecipeData, reservedNames } from '@paxakos/coordination/internal';
 import { type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { briefEnd, briefErrorBytes } from './error-quota.ts';
 import { ScheduleFeed } from './schedule-feed.ts';

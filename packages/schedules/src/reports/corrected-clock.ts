@@ -1,4 +1,5 @@
-import type { ClusterTime, memberClocksOf } from '@paxakos/coordination';
+import type { ClusterTime } from '@paxakos/coordination';
+import type { memberClocksOf } from '@paxakos/coordination/internal';
 import type { Clock } from '@paxakos/core/contracts';
 
 type MemberClocks = ReturnType<typeof memberClocksOf>;

@@ -1,5 +1,5 @@
 import type { MemberContext } from '@paxakos/coordination';
-import { currentMaps, type MapContent } from '@paxakos/coordination/jobs';
+import { currentMaps, type MapContent } from '@paxakos/coordination/internal/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import type { JobView, OrphanedRun } from '../jobs/job-view.ts';

@@ -1,5 +1,5 @@
 import type { MemberContext } from '@paxakos/coordination';
-import { currentMaps } from '@paxakos/coordination/jobs';
+import { currentMaps } from '@paxakos/coordination/internal/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import { shellCommand } from '@paxakos/settings/internal';

@@ -1,5 +1,6 @@
-import { leasesIn, type MemberContext, reservedNames } from '@paxakos/coordination';
-import { jobsMap, type MapContent } from '@paxakos/coordination/jobs';
+import type { MemberContext } from '@paxakos/coordination';
+import { leasesIn, reservedNames } from '@paxakos/coordination/internal';
+import { jobsMap, type MapContent } from '@paxakos/coordination/internal/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import type { JobIndex } from '../jobs/job-index.ts';

@@ -1,4 +1,4 @@
-import { type WarnOnce, warnOnce } from '@paxakos/coordination/jobs';
+import { type WarnOnce, warnOnce } from '@paxakos/coordination/internal/jobs';
 import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type RunEnd, type ScheduleRecord } from '../record/schedule-record.ts';

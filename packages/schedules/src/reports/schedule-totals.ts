@@ -1,4 +1,5 @@
-import { type MemberContext, mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination';
+import type { MemberContext } from '@paxakos/coordination';
+import { mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination/internal';
 import { pause } from '@paxakos/core/plugin-kit';
 import { DueQueue } from '@paxakos/requests/internal';
 import { isPaused, isRecord } from '../record/schedule-record.ts';

@@ -1,4 +1,5 @@
-import { type Lock, MapFullError } from '@paxakos/coordination';
+import { MapFullError } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import { InvalidError, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { dated, isOver, withStoredDate } from '../record/date-transitions.ts';

@@ -1,5 +1,5 @@
 import type { ClusterTime as MembersTime } from '@paxakos/coordination';
-import { freshReads } from '@paxakos/coordination/jobs';
+import { freshReads } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 
 /** The cluster time as a member reports it, together with facts that schedules need. */

@@ -1,5 +1,6 @@
-import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
-import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
+import type { RecipeContext } from '@paxakos/coordination';
+import type { Lock, Probe } from '@paxakos/coordination/internal';
+import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/internal/jobs';
 import { type Clock, isPaxakosError, type Random } from '@paxakos/core/contracts';
 import { thrownText } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';

@@ -1,5 +1,5 @@
-import { checkedSignal } from '@paxakos/coordination';
-import { checkNoDate, type EnclosingRun } from '@paxakos/coordination/jobs';
+import { checkedSignal } from '@paxakos/coordination/internal';
+import { checkNoDate, type EnclosingRun } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, type Random } from '@paxakos/core/contracts';
 import { longMsMax } from '@paxakos/core/internal';
 import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';

@@ -1,4 +1,5 @@
-import type { Lock, Locks } from '@paxakos/coordination';
+import type { Locks } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import { pause } from '@paxakos/core/plugin-kit';
 import { briefEnd } from '../record/error-quota.ts';
 import { ended, succeededLate } from '../record/run-transitions.ts';

@@ -1,6 +1,6 @@
 // Helps with expressions that were written for another scheduler. Nothing here changes the meaning of an expression.
 
-import { refusalOfInterval } from '@paxakos/coordination/jobs';
+import { refusalOfInterval } from '@paxakos/coordination/internal/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import type { Timetable } from '../ticks.ts';
 import { CronTimetable } from './cron-timetable.ts';

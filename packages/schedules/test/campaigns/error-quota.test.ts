@@ -1,7 +1,7 @@
 // Goal: stored errors neither fill the quota of jobs or schedules, nor get lost in a full one. Method: a cluster on a virtual clock, whose
 // members count bytes that they do not store.
-import { pluginMap } from '@paxakos/coordination';
-import { mapsIn } from '@paxakos/coordination/jobs';
+import { pluginMap } from '@paxakos/coordination/internal';
+import { mapsIn } from '@paxakos/coordination/internal/jobs';
 import test from 'ava';
 import { type JobCluster, jobCluster } from './job-cluster.ts';
 import { dateAt, range } from './schedule-cluster.ts';

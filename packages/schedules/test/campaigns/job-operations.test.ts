@@ -1,8 +1,8 @@
 // Goal: operators see overdue work, and jobs respect rights, room, upgrades and restores. Method: a cluster on a virtual clock.
 
 import { Readable } from 'node:stream';
-import { pluginMap } from '@paxakos/coordination';
-import { mapsIn } from '@paxakos/coordination/jobs';
+import { pluginMap } from '@paxakos/coordination/internal';
+import { mapsIn } from '@paxakos/coordination/internal/jobs';
 import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { JobCluster, jobCluster } from './job-cluster.ts';

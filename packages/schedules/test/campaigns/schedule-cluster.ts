@@ -1,13 +1,6 @@
 import { autofill } from '@paxakos/autofill';
-import {
-  type ClusterMaps,
-  type CoordinatedState,
-  connectCoordinated,
-  coordinated,
-  type Locks,
-  locks,
-  maps,
-} from '@paxakos/coordination';
+import { type ClusterMaps, type CoordinatedState, coordinated, type Locks, locks, maps } from '@paxakos/coordination';
+import { connectCoordinated } from '@paxakos/coordination/internal';
 import { type Clock, createNode, type NodeOptions } from '@paxakos/core';
 import type { CommunicatorTrouble } from '@paxakos/core/contracts';
 import { delegation } from '@paxakos/delegation';

@@ -1,6 +1,6 @@
 // Goal: `pause`, `resume`, `remove` and `history` work from any process, and an expression ends with its last process. Method: members and
 // clients on a virtual clock.
-import { pluginMap, reservedNames } from '@paxakos/coordination';
+import { pluginMap, reservedNames } from '@paxakos/coordination/internal';
 import test from 'ava';
 import { type Call, kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 

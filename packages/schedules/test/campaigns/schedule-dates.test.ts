@@ -1,5 +1,5 @@
 // Goal: a schedule with a date runs once, whatever restarts, and its calls of `run` resolve. Method: a cluster on a virtual clock.
-import { reservedNames } from '@paxakos/coordination';
+import { reservedNames } from '@paxakos/coordination/internal';
 import test from 'ava';
 import { dateAt, kinds, type Plan, type ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 

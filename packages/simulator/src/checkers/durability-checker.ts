@@ -2,8 +2,9 @@
 // it is opened again: the incarnation, promises, acceptances, snapshots and commits. There are two exceptions. A fault may wipe
 // the disk or restore an older copy. And a snapshot replaces all commits that were written before it, even those of later rounds.
 // The node then learns these commits again.
-import type { CoordNum, IncarnationId, RoundNum } from '@paxakos/core/contracts';
-import { compareCoordNums, type DurableRecord, type SnapshotImage } from '@paxakos/core/protocol';
+import type { CoordNum, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import { compareCoordNums, type DurableRecord, type SnapshotImage } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { textOf } from '../observe/describe.ts';
 import { type InferredLog, nameOf } from '../observe/inferred-log.ts';

@@ -1,6 +1,7 @@
 // Mandate: a node proposes in a round only after a majority of that round's voters has promised the proposal's coordination number (P5). A node never
 // proposes in a round before the log has determined the voters of that round (P9).
-import type { CoordNum, IncarnationId, Message, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, Message, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import type { Life } from '../engine/life.ts';
 import { type InferredLog, nameOf } from '../observe/inferred-log.ts';
 import { isMajority } from '../observe/membership-model.ts';

@@ -1,5 +1,7 @@
 // One life: if two processes run at the same time with copies of one storage (two lives of one incarnation), only one of them votes (P15).
-import { type IncarnationId, StorageError } from '@paxakos/core/contracts';
+
+import { StorageError } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import type { Life } from '../engine/life.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 import { isVote } from './participation-checker.ts';

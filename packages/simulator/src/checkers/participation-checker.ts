@@ -1,6 +1,8 @@
 // Participation: a vote carries the incarnation of its voter. That incarnation is recorded in the founding or the log, and no other node
 // votes under it (P10). A node that has always been passive does not vote.
-import type { IncarnationId, Message, NodeId } from '@paxakos/core/contracts';
+
+import type { Message, NodeId } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import type { Life } from '../engine/life.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';

@@ -1,7 +1,7 @@
 // Promises: the coordination numbers that an incarnation promises, or under which it accepts proposals, never decrease (P2). This
 // also holds across a restart from records or from a snapshot. A promise or an acceptance is sent only after it is durable (P1).
 import type { CoordNum, Message } from '@paxakos/core/contracts';
-import { compareCoordNums, type DurableRecord } from '@paxakos/core/protocol';
+import { compareCoordNums, type DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { type InferredLog, nameOf } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';

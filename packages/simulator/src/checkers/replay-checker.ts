@@ -1,7 +1,7 @@
 // Replay: the log that a node replays at startup does not grow with the node's age. If the replayed log exceeds both twice `snapshotEveryBytes` and
 // three times the size of the snapshot, the node begins a snapshot before it applies a further entry. This also holds if no single life writes
 // enough to trigger a snapshot.
-import type { DurableRecord } from '@paxakos/core/protocol';
+import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 

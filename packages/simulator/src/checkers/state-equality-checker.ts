@@ -2,7 +2,7 @@
 // thaw to that same state, and their members and window match the log. The caller of `append` receives the entry's round and that round's
 // outcome.
 import type { RoundNum } from '@paxakos/core/contracts';
-import type { SnapshotImage } from '@paxakos/core/protocol';
+import type { SnapshotImage } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { describeCluster } from '../observe/describe.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';

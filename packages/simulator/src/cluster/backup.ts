@@ -1,7 +1,7 @@
 import type { AnyState, StateFactory } from '@paxakos/core';
 import { jsonCodec } from '@paxakos/core';
 import type { Codec, RoundNum, Snapshot } from '@paxakos/core/contracts';
-import { openSnapshot, thawState } from '@paxakos/core/formats';
+import { openSnapshot, thawState } from '@paxakos/core/internal/formats';
 
 /** A snapshot from which the founders restore a cluster. */
 export interface Backup {

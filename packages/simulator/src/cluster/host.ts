@@ -1,4 +1,4 @@
-import { type AnyState, createNode, IdentityError, isPaxakosError, type Starting } from '@paxakos/core';
+import { type AnyState, createNode, IdentityError, isPaxakosError } from '@paxakos/core';
 import {
   type CoordNum,
   defineDecoration,
@@ -8,9 +8,10 @@ import {
   type RoundNum,
   type Storage,
 } from '@paxakos/core/contracts';
-import { decodeImage } from '@paxakos/core/formats';
+import type { Starting } from '@paxakos/core/internal';
+import { decodeImage } from '@paxakos/core/internal/formats';
 import { volatileStorage } from '@paxakos/core/memory';
-import { fsStorageOver } from '@paxakos/storage-fs/file-system';
+import { fsStorageOver } from '@paxakos/storage-fs/internal/file-system';
 import type { Harm } from '../checkers/is-caused-by.ts';
 import { Life } from '../engine/life.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';

@@ -1,5 +1,5 @@
 import type { RoundNum } from '@paxakos/core/contracts';
-import type { DurableRecord } from '@paxakos/core/protocol';
+import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Observation } from '../observe/observation.ts';
 
 /** Tracks the round up to which all commits are stored. These commits survive a restart. */

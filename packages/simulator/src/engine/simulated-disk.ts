@@ -1,5 +1,5 @@
 import { StorageError } from '@paxakos/core/contracts';
-import type { FileSystem, OpenFile } from '@paxakos/storage-fs/file-system';
+import type { FileSystem, OpenFile } from '@paxakos/storage-fs/internal/file-system';
 import type { Life } from './life.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { SeededRandom } from './seeded-random.ts';

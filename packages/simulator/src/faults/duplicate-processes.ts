@@ -1,5 +1,5 @@
 import type { CoordNum, IdentityErrorCode, NodeId } from '@paxakos/core/contracts';
-import { compareCoordNums } from '@paxakos/core/protocol';
+import { compareCoordNums } from '@paxakos/core/internal/protocol';
 import { Host, type HostWorld } from '../cluster/host.ts';
 import type { DuplicateKind } from './fault.ts';
 

@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Founding, IncarnationId, LifeId, Message, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, Founding, LifeId, Message, RoundNum } from '@paxakos/core/contracts';
+import type { Entry, IncarnationId } from '@paxakos/core/internal';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 
 /** The facts that a stranger can learn from the bus. */

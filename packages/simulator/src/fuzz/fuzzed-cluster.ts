@@ -1,7 +1,8 @@
 import { createNode } from '@paxakos/core';
-import type { ClusterId, Founding, IncarnationId, PaxakosNode } from '@paxakos/core/contracts';
+import type { ClusterId, Founding, PaxakosNode } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
+import { clusterIdOf } from '@paxakos/core/internal/protocol';
 import { volatileStorage } from '@paxakos/core/memory';
-import { clusterIdOf } from '@paxakos/core/protocol';
 import { Life } from '../engine/life.ts';
 import { Scheduler } from '../engine/scheduler.ts';
 import { SeededRandom } from '../engine/seeded-random.ts';

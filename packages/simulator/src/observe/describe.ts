@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Member, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, Member, RoundNum } from '@paxakos/core/contracts';
+import type { Entry } from '@paxakos/core/internal';
 
 /** Formats a coordination number compactly: the counter, the node, and the first digits of the life. */
 export function describeNumber({ counter, life, node }: CoordNum): string {

@@ -1,14 +1,6 @@
-import type {
-  CoordNum,
-  Entry,
-  Founding,
-  IncarnationId,
-  Message,
-  NodeId,
-  Proposal,
-  RoundNum,
-} from '@paxakos/core/contracts';
-import type { DurableRecord } from '@paxakos/core/protocol';
+import type { CoordNum, Founding, Message, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
+import type { Entry, IncarnationId } from '@paxakos/core/internal';
+import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { LogModel, type ModelParts } from './log-model.ts';
 import { isMajority } from './membership-model.ts';

@@ -1,13 +1,5 @@
-import type {
-  Founding,
-  IncarnationId,
-  Member,
-  MemberChange,
-  MemberFact,
-  NodeId,
-  Rejoin,
-  RoundNum,
-} from '@paxakos/core/contracts';
+import type { Founding, Member, MemberFact, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId, MemberChange, Rejoin } from '@paxakos/core/internal';
 
 /** The nodes whose votes count in a round, each under one incarnation. */
 export type Voters = ReadonlyMap<NodeId, IncarnationId>;

@@ -7,7 +7,7 @@ import type {
   RoundNum,
   RoundRange,
 } from '@paxakos/core/contracts';
-import type { DurableRecord, SnapshotImage } from '@paxakos/core/protocol';
+import type { DurableRecord, SnapshotImage } from '@paxakos/core/internal/protocol';
 import type { Harm } from '../checkers/is-caused-by.ts';
 import type { Life } from '../engine/life.ts';
 

@@ -7,8 +7,8 @@ import type {
   StoredLog,
   StoredSnapshot,
 } from '@paxakos/core/contracts';
-import { decodeRecord, openSnapshot } from '@paxakos/core/formats';
-import type { SnapshotImage } from '@paxakos/core/protocol';
+import { decodeRecord, openSnapshot } from '@paxakos/core/internal/formats';
+import type { SnapshotImage } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import type { Observation } from './observation.ts';
 

@@ -1,5 +1,5 @@
 import type { Message } from '@paxakos/core/contracts';
-import type { DurableRecord } from '@paxakos/core/protocol';
+import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import { describeNumber, describeSpan, textOf } from './describe.ts';
 import type { Observation } from './observation.ts';
 

@@ -1,4 +1,4 @@
-import type { FileSystem, OpenFile } from '@paxakos/storage-fs/file-system';
+import type { FileSystem, OpenFile } from '@paxakos/storage-fs/internal/file-system';
 
 /** Wraps a file system. `onError` receives each error's code before the error reaches the caller. */
 export function watchedFiles(files: FileSystem, onError: (code: string | undefined) => void): FileSystem {

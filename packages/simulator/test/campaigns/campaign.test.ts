@@ -2,7 +2,8 @@
 // does not reach every branch of the protocol and every fault. It runs in parts, so that no test takes long on a slow machine.
 import { seedCount } from '@paxakos/testing';
 import test from 'ava';
-import { branches, type CampaignResult, campaign, HealingTimes, type SimulationResult } from '../../src/index.ts';
+import { branches, type CampaignResult, campaign, type SimulationResult } from '../../src/index.ts';
+import { HealingTimes } from '../../src/run/healing-times.ts';
 
 function report(failures: readonly SimulationResult[]): string {
   return failures

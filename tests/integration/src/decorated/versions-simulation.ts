@@ -1,12 +1,6 @@
 // Deploys three versions of an application amid the faults, with rollbacks. Each version has another rule, frozen form and schema.
-import {
-  coordinated,
-  type MemberVersion,
-  maps,
-  typeGate,
-  versionedFactory,
-  versionLayers,
-} from '@paxakos/coordination';
+import { coordinated, maps } from '@paxakos/coordination';
+import { type MemberVersion, typeGate, versionedFactory, versionLayers } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, defineDecoration, jsonCodec, type PaxakosNode } from '@paxakos/core';
 import type { CampaignOptions, DriveContext, NodeContext } from '@paxakos/simulator';
 import { loadFeatures } from 'paxakos';

@@ -1,5 +1,6 @@
 import type { Client } from '@paxakos/client';
-import type { Elections, Locks, VersionedMap } from '@paxakos/coordination';
+import type { Elections, Locks } from '@paxakos/coordination';
+import type { VersionedMap } from '@paxakos/coordination/internal';
 import type { DriveContext } from '@paxakos/simulator';
 import type { DecoratedState } from './decorated-state.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';

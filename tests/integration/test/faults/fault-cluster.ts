@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { verifyStates } from '@paxakos/cli';
+import { verifyStates } from '@paxakos/cli/internal';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 import { FaultLoad, type LoadOptions } from './fault-load.ts';

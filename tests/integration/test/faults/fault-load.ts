@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { Agent, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Acknowledgement, Answer } from '@paxakos/cli';
+import type { Acknowledgement, Answer } from '@paxakos/cli/internal';
 import { livenessMs } from '@paxakos/testing';
 import type { FaultNode } from './fault-node.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { NodeClient, type NodeReport, type NodeStatus } from '@paxakos/cli';
+import { NodeClient, type NodeReport, type NodeStatus } from '@paxakos/cli/internal';
 import { livenessMs } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 

@@ -1,4 +1,5 @@
-import { type ClusterLink, checkRequest, type QueryOptions } from '@paxakos/link';
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { SharedCall } from '../../shared/shared-call.ts';
 import { type ReadRequest, readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage, queryService } from '../query-messages.ts';

@@ -1,7 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
-import { type ClientCaller, type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
+import type { ClientCaller, ClientService, QueryWait } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { isSameBytes } from '../../state/combined/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';

@@ -1,6 +1,7 @@
 import { type AnyLogEntry, type AppendOptions, type Commit, showText } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
-import { type ClientAppendOptions, type ClusterLink, checkAppendOptions, type EntryDescription } from '@paxakos/link';
+import type { ClientAppendOptions, ClusterLink, EntryDescription } from '@paxakos/link';
+import { checkAppendOptions } from '@paxakos/link/internal';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';
 import { outsideTransactions } from '../../shared/running-transaction.ts';

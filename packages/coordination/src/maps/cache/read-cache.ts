@@ -1,5 +1,6 @@
 import { realTime } from '@paxakos/core/plugin-kit';
-import { type ClusterLink, type InvalidationFeed, lacksService, type QueryOptions } from '@paxakos/link';
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { type InvalidationFeed, lacksService } from '@paxakos/link/internal';
 import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import { isLibraryMap } from '../../state/table/map-quotas.ts';

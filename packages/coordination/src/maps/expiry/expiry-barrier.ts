@@ -1,7 +1,8 @@
 import { AbortedError, AppendError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { pause, unlessAborted } from '@paxakos/core/plugin-kit';
-import { type ClientService, untilReady } from '@paxakos/link';
+import type { ClientService } from '@paxakos/link';
+import { untilReady } from '@paxakos/link/internal';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';

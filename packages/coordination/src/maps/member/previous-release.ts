@@ -1,7 +1,8 @@
 // The services that only clients of 0.10 use. Such a client asks for the format before it writes, and reads keys as JSON until it has learnt the
 // formats of its member.
 import { InvalidError } from '@paxakos/core/contracts';
-import { type ClientService, checkRequest } from '@paxakos/link';
+import type { ClientService } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { floorVersion, type MapItem } from '../../state/entries/map-entry.ts';

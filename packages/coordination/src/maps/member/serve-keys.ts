@@ -1,5 +1,6 @@
 import type { Clock, DecorationHost } from '@paxakos/core/contracts';
-import { type AnswerScreen, type ClientAccess, type ClientService, checkRequest } from '@paxakos/link';
+import type { AnswerScreen, ClientAccess, ClientService } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';

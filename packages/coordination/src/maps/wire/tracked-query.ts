@@ -1,4 +1,4 @@
-import { checkRequest } from '@paxakos/link';
+import { checkRequest } from '@paxakos/link/internal';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
 
 // The bytes with which a member keeps the read cache of a replica up to date.

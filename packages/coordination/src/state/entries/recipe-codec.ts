@@ -1,6 +1,6 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 import { writingJson } from '@paxakos/core/internal';
-import { hasLostProperty } from '@paxakos/leaser';
+import { hasLostProperty } from '@paxakos/leaser/internal';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
 const depthMax = 500;

@@ -14,7 +14,7 @@ import {
   UnacceptableError,
   UnfoundedError,
 } from '../../contracts/index.ts';
-import type { AttemptFailure, EncodedRefusal } from '../../protocol/index.ts';
+import type { AttemptFailure, EncodedRefusal } from '../../protocol/terms/effect.ts';
 
 /** Converts the protocol's report of a failed attempt into the error that the application receives. */
 export function appendErrorOf(

@@ -6,7 +6,6 @@ import type {
   AttemptListener,
   CancelError,
   Clock,
-  Entry,
   RoundNum,
   RoundRange,
   Route,
@@ -14,15 +13,14 @@ import type {
   SessionTicket,
 } from '../../contracts/index.ts';
 import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
-import { type OutcomeSlot, type OutcomeWatcher, usesSendQueue, withEffect } from '../../internal/index.ts';
+import type { Entry } from '../../contracts/message.ts';
+import { type OutcomeSlot, usesSendQueue, withEffect } from '../../internal/index.ts';
+import type { OutcomeWatcher } from '../../internal/outcome-slot.ts';
 import { realTime } from '../../plugin-kit/index.ts';
-import {
-  type AppendRequest,
-  type AttemptFailure,
-  type Input,
-  NumberMap,
-  type Settlement,
-} from '../../protocol/index.ts';
+import { NumberMap } from '../../protocol/collections/number-map.ts';
+import type { Input } from '../../protocol/index.ts';
+import type { AttemptFailure, Settlement } from '../../protocol/terms/effect.ts';
+import type { AppendRequest } from '../../protocol/terms/input.ts';
 import { outOfTurn, SkippedEntry } from '../apply/session-filter.ts';
 import { type OpenSession, OpenTickets } from './open-tickets.ts';
 

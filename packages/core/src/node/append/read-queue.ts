@@ -2,7 +2,7 @@ import type { AppendError } from '../../contracts/index.ts';
 import { AbortedError } from '../../contracts/index.ts';
 import { realTime } from '../../platform/real-time.ts';
 import { unlessAborted } from '../../plugin-kit/index.ts';
-import type { AttemptFailure } from '../../protocol/index.ts';
+import type { AttemptFailure } from '../../protocol/terms/effect.ts';
 
 /** The linearizable reads that began in the same turn of the event loop. */
 interface ReadGroup {

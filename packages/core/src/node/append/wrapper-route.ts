@@ -9,7 +9,7 @@ import type {
   RoutedAppend,
 } from '../../contracts/index.ts';
 import { isPaxakosError } from '../../contracts/index.ts';
-import { bypassSendQueue } from '../../internal/index.ts';
+import { bypassSendQueue } from '../../internal/kept-place.ts';
 import { innerPolicies, sparingPolicies } from './append-call.ts';
 
 /**

@@ -6,7 +6,7 @@ import type {
   RecentError,
   RoundNum,
 } from '../../contracts/index.ts';
-import type { AttemptFailure } from '../../protocol/index.ts';
+import type { AttemptFailure } from '../../protocol/terms/effect.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
 import { problem } from '../runtime/health-problem.ts';
 import type { HealthParts } from './health-parts.ts';

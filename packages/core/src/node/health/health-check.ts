@@ -1,12 +1,6 @@
-import type {
-  DecorationProblem,
-  Health,
-  HealthOptions,
-  IncarnationId,
-  Message,
-  NodeId,
-} from '../../contracts/index.ts';
+import type { DecorationProblem, Health, HealthOptions, Message, NodeId } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
 import { floorProblem } from '../members/format-floor.ts';
 import { loopProblem, problem, tolerated } from '../runtime/health-problem.ts';

@@ -1,4 +1,5 @@
-import type { IncarnationId, NodeId, Status } from '../../contracts/index.ts';
+import type { NodeId, Status } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { Protocol } from '../../protocol/index.ts';
 import type { Appends } from '../append/appends.ts';
 import type { Applier } from '../apply/applier.ts';

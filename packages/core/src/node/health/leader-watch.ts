@@ -1,5 +1,7 @@
-import type { CoordNum, LikelyLeader, NodeId, Status } from '../../contracts/index.ts';
-import { compareCoordNums, type Protocol, type ProtocolEvent } from '../../protocol/index.ts';
+import type { CoordNum, NodeId, Status } from '../../contracts/index.ts';
+import type { LikelyLeader } from '../../contracts/internal-host.ts';
+import { compareCoordNums, type Protocol } from '../../protocol/index.ts';
+import type { ProtocolEvent } from '../../protocol/terms/effect.ts';
 import { callHook } from '../runtime/call-hook.ts';
 
 /** Computes the likely leader after each batch of the protocol's inputs, so that reading it costs nothing. */

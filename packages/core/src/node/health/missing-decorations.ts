@@ -1,7 +1,8 @@
 import type { AppendError, Clock, HealthProblem, NodeId, RoundNum } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
 import { thrownText } from '../../internal/index.ts';
-import type { AttemptFailure, Protocol, ProtocolEvent } from '../../protocol/index.ts';
+import type { Protocol } from '../../protocol/index.ts';
+import type { AttemptFailure, ProtocolEvent } from '../../protocol/terms/effect.ts';
 import { problem, remedies } from '../runtime/health-problem.ts';
 import { StrandedMembers } from './stranded-members.ts';
 

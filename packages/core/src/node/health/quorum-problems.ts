@@ -1,7 +1,8 @@
 // Finds the problems that keep a majority from voting, or that endanger it.
-import type { HealthProblem, IncarnationId, NodeId } from '../../contracts/index.ts';
+import type { HealthProblem, NodeId } from '../../contracts/index.ts';
 import { NoQuorumError } from '../../contracts/index.ts';
-import { spareVotes } from '../../protocol/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
+import { spareVotes } from '../../protocol/terms/quorum.ts';
 import { problem, removedProblem, seconds } from '../runtime/health-problem.ts';
 import type { Answers, HealthParts } from './health-parts.ts';
 import { removalOf } from './own-problems.ts';

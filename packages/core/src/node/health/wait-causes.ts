@@ -1,7 +1,7 @@
 // Describes what a call is waiting for, for the messages of errors and warnings.
 import type { HealthProblem, NodeId } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
-import { spareVotes } from '../../protocol/index.ts';
+import { spareVotes } from '../../protocol/terms/quorum.ts';
 import { remedies } from '../runtime/health-problem.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { HealthParts } from './health-parts.ts';

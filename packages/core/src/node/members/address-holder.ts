@@ -1,4 +1,5 @@
-import { type NodeId, type NodeInfo, placeOf } from '../../contracts/index.ts';
+import type { NodeId, NodeInfo } from '../../contracts/index.ts';
+import { placeOf } from '../../contracts/place-of.ts';
 import type { NodeParts } from '../runtime/node-parts.ts';
 
 const has = (nodes: readonly NodeInfo[], id: NodeId): boolean => nodes.some((node) => node.id === id);

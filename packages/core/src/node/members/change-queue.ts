@@ -1,4 +1,5 @@
-import { type MemberChange, MemberChangeError, type NodeId, showText } from '../../contracts/index.ts';
+import { MemberChangeError, type NodeId, showText } from '../../contracts/index.ts';
+import type { MemberChange } from '../../contracts/member-change.ts';
 import type { Contacts } from '../runtime/contacts.ts';
 import type { NodeParts } from '../runtime/node-parts.ts';
 import type { Hold, MemberWaits } from './member-waits.ts';

@@ -1,10 +1,8 @@
 import type {
   ChangeRefusal,
   Commit,
-  Entry,
   ForcibleChangeOptions,
   Member,
-  MemberChange,
   MemberChangeOptions,
   Members,
   NodeId,
@@ -12,11 +10,13 @@ import type {
   RoundNum,
 } from '../../contracts/index.ts';
 import { cleanSetting, ExiledError, InvalidError, MemberChangeError, showText } from '../../contracts/index.ts';
+import type { MemberChange } from '../../contracts/member-change.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { memberChangeEntry } from '../../formats/system-entries.ts';
 import { checkFields, cleanName, literalRemedy, lookAlikeOf, memberOf } from '../../internal/clean-names.ts';
 import { checkNames, randomId } from '../../plugin-kit/index.ts';
-import { hasAnswers } from '../../protocol/index.ts';
 import { CatchUpPasses } from '../../protocol/terms/catch-up-passes.ts';
+import { hasAnswers } from '../../protocol/terms/quorum.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../runtime/checked-members.ts';
 import type { Contacts } from '../runtime/contacts.ts';

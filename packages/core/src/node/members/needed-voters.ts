@@ -1,5 +1,7 @@
-import type { MemberChange, NodeId } from '../../contracts/index.ts';
-import { majorityOf, type ProtocolView } from '../../protocol/index.ts';
+import type { NodeId } from '../../contracts/index.ts';
+import type { MemberChange } from '../../contracts/member-change.ts';
+import type { ProtocolView } from '../../protocol/index.ts';
+import { majorityOf } from '../../protocol/terms/quorum.ts';
 import type { Contacts } from '../runtime/contacts.ts';
 import type { Newcomers } from './newcomers.ts';
 

@@ -1,5 +1,6 @@
-import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
+import type { HealthProblem, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
 import type { ProtocolView } from '../../protocol/index.ts';
 import { isAdvanceRequest } from '../../protocol/terms/advance-request.ts';

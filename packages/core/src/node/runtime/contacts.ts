@@ -1,6 +1,7 @@
 import type { Clock, CommunicatorTrouble, Message, NodeId, RoundNum, Sender } from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
-import { type Protocol, supportedAt } from '../../protocol/index.ts';
+import type { Protocol } from '../../protocol/index.ts';
+import { supportedAt } from '../../protocol/lead/heartbeat.ts';
 
 /** The reason why the messages of a member, or of the whole bus, do not reach the protocol. */
 export interface Obstacle {

@@ -12,15 +12,8 @@ import type {
 } from '../../contracts/index.ts';
 import { encodeRecord } from '../../formats/record.ts';
 import { catchUpMs } from '../../plugin-kit/time-limit.ts';
-import type {
-  AttemptFailure,
-  DurableRecord,
-  Effect,
-  Input,
-  Protocol,
-  ProtocolEvent,
-  Settlement,
-} from '../../protocol/index.ts';
+import type { DurableRecord, Effect, Input, Protocol } from '../../protocol/index.ts';
+import type { AttemptFailure, ProtocolEvent, Settlement } from '../../protocol/terms/effect.ts';
 import type { ChannelListeners } from './channel-listeners.ts';
 import { isTransient } from './is-transient.ts';
 import type { PaceMeter } from './pace-meter.ts';

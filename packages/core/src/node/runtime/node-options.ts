@@ -1,5 +1,6 @@
 import { addressBytesMax, clusterBytesMax } from '../../bytes/byte-writer.ts';
 import { isText } from '../../bytes/utf8.ts';
+import type { Standbys } from '../../contracts/format.ts';
 import type {
   AnyLogEntry,
   Clock,
@@ -10,7 +11,6 @@ import type {
   NodeId,
   Random,
   SnapshotSource,
-  Standbys,
   StateFactory,
   Storage,
   Transport,
@@ -21,7 +21,8 @@ import type { AnyState } from '../../formats/frozen-state.ts';
 import { checkFields, cleanClusterId, memberOf } from '../../internal/clean-names.ts';
 import { systemClock, systemRandom } from '../../platform/index.ts';
 import { checkNames } from '../../plugin-kit/index.ts';
-import { defaultTuning, type Tuning } from '../../protocol/index.ts';
+import { defaultTuning } from '../../protocol/index.ts';
+import type { Tuning } from '../../protocol/terms/settings.ts';
 import { jsonCodec } from '../../values/json-codec.ts';
 import { formatFloor } from '../members/format-floor.ts';
 import { checkedConcurrency, checkedMembers, isNodeId } from './checked-members.ts';

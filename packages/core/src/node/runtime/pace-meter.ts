@@ -1,6 +1,10 @@
-import type { Clock, CoordNum, Message, NodeId, Pace, RoundNum, Sender } from '../../contracts/index.ts';
+import type { Clock, CoordNum, Message, NodeId, RoundNum, Sender } from '../../contracts/index.ts';
+import type { Pace } from '../../contracts/pace.ts';
 import { Estimate } from '../../internal/index.ts';
-import { majorityOf, type Protocol, sameCoordNum, type Tuning } from '../../protocol/index.ts';
+import type { Protocol } from '../../protocol/index.ts';
+import { sameCoordNum } from '../../protocol/terms/coord-num.ts';
+import { majorityOf } from '../../protocol/terms/quorum.ts';
+import type { Tuning } from '../../protocol/terms/settings.ts';
 import type { Period } from './loop-watch.ts';
 import type { CheckedOptions } from './node-options.ts';
 

@@ -1,5 +1,6 @@
-import type { AnyLogEntry, Candidacy, Codec, CoordNum, Entry, RoundNum, Voter } from '../../contracts/index.ts';
+import type { AnyLogEntry, Candidacy, Codec, CoordNum, RoundNum, Voter } from '../../contracts/index.ts';
 import { InvalidError } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { EncodedCandidateVote, EncodedProposalVote, VoterHooks } from '../../protocol/index.ts';
 import { callHook, isThenable } from './call-hook.ts';
 

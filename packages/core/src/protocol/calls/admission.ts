@@ -1,4 +1,5 @@
-import type { Entry, NodeId } from '../../contracts/index.ts';
+import type { NodeId } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { Fetcher } from '../follow/fetcher.ts';
 import type { Election } from '../lead/election.ts';
 import type { Mandate } from '../lead/mandate.ts';

@@ -1,7 +1,6 @@
 import type {
   CommitMessage,
   CoordNum,
-  Entry,
   LeadMessage,
   NodeInfo,
   PrepareMessage,
@@ -11,6 +10,7 @@ import type {
   RoundNum,
   SupportMessage,
 } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { compareCoordNums, sameCoordNum } from '../terms/coord-num.ts';
 import { voteOn } from '../terms/may-reject.ts';

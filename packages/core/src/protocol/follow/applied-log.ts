@@ -1,4 +1,5 @@
-import type { CoordNum, Founding, MemberChange, Rejoin, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, Founding, RoundNum } from '../../contracts/index.ts';
+import type { MemberChange, Rejoin } from '../../contracts/member-change.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { clusterIdOf } from '../terms/cluster-id.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';

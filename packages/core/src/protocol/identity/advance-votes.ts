@@ -1,4 +1,6 @@
-import type { Entry, NodeId, Rejoin } from '../../contracts/index.ts';
+import type { NodeId } from '../../contracts/index.ts';
+import type { Rejoin } from '../../contracts/member-change.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { SharedState } from '../state/shared-state.ts';
 
 /** The parts of the protocol with which it grants a `rejoin` request. */

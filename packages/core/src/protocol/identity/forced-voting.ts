@@ -1,4 +1,4 @@
-import type { IncarnationId } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 

@@ -1,4 +1,5 @@
-import type { Founding, IncarnationId, MeetMessage, Member, NodeId, NodeInfo } from '../../contracts/index.ts';
+import type { Founding, MeetMessage, Member, NodeId, NodeInfo } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { clusterIdOf, isSameProposal } from '../terms/cluster-id.ts';
 import { Resend } from '../terms/resend.ts';

@@ -2,13 +2,13 @@ import type {
   AnnouncedMessage,
   AnnounceMessage,
   ChallengeMessage,
-  IncarnationId,
   LifeId,
   NodeId,
   OverlapMessage,
   ResponseMessage,
   Sender,
 } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { dropOldest } from '../collections/fifo.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { IdentityConflict } from '../terms/invariant.ts';

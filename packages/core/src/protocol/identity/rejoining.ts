@@ -1,8 +1,6 @@
 import type {
   ClusterId,
-  Entry,
   FoundedMessage,
-  IncarnationId,
   MemberFact,
   NodeId,
   NodeInfo,
@@ -10,6 +8,8 @@ import type {
   RejoinMessage,
   RoundNum,
 } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { advanceSince } from '../terms/advance-request.ts';

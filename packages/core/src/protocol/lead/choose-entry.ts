@@ -1,4 +1,6 @@
-import type { Entry, IncarnationId, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { compareCoordNums } from '../terms/coord-num.ts';
 import { spareVotes } from '../terms/quorum.ts';
 import { sameBytes } from '../terms/same-bytes.ts';

@@ -1,12 +1,5 @@
-import type {
-  AbstentionMessage,
-  CoordNum,
-  IncarnationId,
-  NodeId,
-  NodeInfo,
-  PromiseMessage,
-  RoundNum,
-} from '../../contracts/index.ts';
+import type { AbstentionMessage, CoordNum, NodeId, NodeInfo, PromiseMessage, RoundNum } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { nextCoordNum, sameCoordNum } from '../terms/coord-num.ts';
 import { hasAnswers, spareVotes } from '../terms/quorum.ts';

@@ -1,4 +1,5 @@
-import type { CoordNum, IncarnationId, NodeId, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, NodeId, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { RoundSet } from '../collections/round-set.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';
 import type { EncodedRefusal } from '../terms/effect.ts';

@@ -1,4 +1,5 @@
-import type { Entry, NodeId, RoundNum } from '../../contracts/index.ts';
+import type { NodeId, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { EncodedRefusal } from '../terms/effect.ts';
 import { Resend } from '../terms/resend.ts';
 import { endOf } from '../terms/run.ts';

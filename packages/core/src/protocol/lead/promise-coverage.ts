@@ -1,4 +1,5 @@
-import type { IncarnationId, NodeId, RoundNum } from '../../contracts/index.ts';
+import type { NodeId, RoundNum } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { countVotes, spareVotes } from '../terms/quorum.ts';
 import type { Epoch } from '../terms/snapshot-image.ts';
 

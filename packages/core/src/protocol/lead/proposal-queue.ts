@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { Fifo } from '../collections/fifo.ts';
 import { NumberMap } from '../collections/number-map.ts';
 import { type QueuedItem, RangeQueue } from '../collections/range-queue.ts';

@@ -1,4 +1,6 @@
-import type { Entry, IncarnationId, NodeId, NodeInfo, ProposeMessage, RoundNum } from '../../contracts/index.ts';
+import type { NodeId, NodeInfo, ProposeMessage, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { invariant } from '../terms/invariant.ts';
 import { voteOn } from '../terms/may-reject.ts';

@@ -1,4 +1,5 @@
-import type { Entry, NodeId, RejectionMessage } from '../../contracts/index.ts';
+import type { NodeId, RejectionMessage } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';
 import { mayReject } from '../terms/may-reject.ts';

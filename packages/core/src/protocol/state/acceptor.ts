@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { NumberMap } from '../collections/number-map.ts';
 import { compareCoordNums, greaterCoordNum, sameCoordNum } from '../terms/coord-num.ts';
 import type { AcceptRecord, DurableRecord, PromiseRecord } from '../terms/durable-record.ts';

@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Proposal, RoundNum, RoundRange } from '../../contracts/index.ts';
+import type { CoordNum, Proposal, RoundNum, RoundRange } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { NumberMap } from '../collections/number-map.ts';
 import { RoundSet } from '../collections/round-set.ts';
 import { invariant } from '../terms/invariant.ts';

@@ -1,4 +1,5 @@
-import type { IncarnationId, LifeId, NodeId, NodeInfo, RoundNum, SeenVote } from '../../contracts/index.ts';
+import type { LifeId, NodeId, NodeInfo, RoundNum, SeenVote } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { compareCoordNums } from '../terms/coord-num.ts';
 import { Resend } from '../terms/resend.ts';
 

@@ -1,4 +1,5 @@
-import type { IncarnationId, NodeId } from '../../contracts/index.ts';
+import type { NodeId } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { Acceptor } from './acceptor.ts';
 import type { Addresses } from './addresses.ts';
 import type { Learner } from './learner.ts';

@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { Fifo } from '../collections/fifo.ts';
 import { NumberMap } from '../collections/number-map.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';

@@ -2,7 +2,6 @@ import type {
   ClusterId,
   CoordNum,
   Founding,
-  IncarnationId,
   MemberFact,
   NodeId,
   NodeInfo,
@@ -10,6 +9,7 @@ import type {
   RoundNum,
   SeenVote,
 } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { clusterIdOf } from '../terms/cluster-id.ts';
 import { compareCoordNums, greaterCoordNum } from '../terms/coord-num.ts';
 import type { UnknownEntry } from '../terms/input.ts';

@@ -1,15 +1,6 @@
-import type {
-  ChangeRefusal,
-  Founding,
-  IncarnationId,
-  Member,
-  MemberChange,
-  MemberFact,
-  NodeId,
-  NodeInfo,
-  Rejoin,
-  RoundNum,
-} from '../../contracts/index.ts';
+import type { ChangeRefusal, Founding, Member, MemberFact, NodeId, NodeInfo, RoundNum } from '../../contracts/index.ts';
+import type { MemberChange, Rejoin } from '../../contracts/member-change.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { invariant } from '../terms/invariant.ts';
 import { hasAnswers, majorityOf } from '../terms/quorum.ts';
 import type { Epoch, LogFacts } from '../terms/snapshot-image.ts';

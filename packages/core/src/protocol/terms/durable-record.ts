@@ -1,13 +1,6 @@
-import type {
-  ClusterId,
-  CoordNum,
-  Entry,
-  Founding,
-  IncarnationId,
-  NodeId,
-  Proposal,
-  RoundNum,
-} from '../../contracts/index.ts';
+import type { ClusterId, CoordNum, Founding, NodeId, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 
 /**
  * Names the node and the cluster to which this storage belongs. This is always the first record. A second one follows if an operator forces the

@@ -3,7 +3,6 @@ import type {
   ChangeRefusal,
   ClusterId,
   CoordNum,
-  IncarnationId,
   Message,
   NodeId,
   NodeInfo,
@@ -13,6 +12,7 @@ import type {
   RoundNum,
   RoundRange,
 } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { DurableRecord } from './durable-record.ts';
 import type { UnknownEntry } from './input.ts';
 

@@ -1,6 +1,5 @@
 import type {
   AppendLeadership,
-  Entry,
   Member,
   Message,
   NodeId,
@@ -9,6 +8,7 @@ import type {
   RoundRange,
   Sender,
 } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { SnapshotImage } from './snapshot-image.ts';
 
 /** One entry to append. `key` identifies the append in later inputs and effects. */

@@ -1,4 +1,5 @@
-import type { Entry, Proposal } from '../../contracts/index.ts';
+import type { Proposal } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import type { EncodedProposalVote, VoterHooks } from './settings.ts';
 
 /**

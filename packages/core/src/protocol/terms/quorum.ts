@@ -1,7 +1,9 @@
 // All majorities of the protocol are counted here. A *vote* is valid only while the voter's storage remembers it, so it counts only under
 // the incarnation (the identity of that storage) that the log lists (rules P6, P10). An *answer* shows only that a node is running or has
 // some data, so the node's id is enough.
-import type { IncarnationId, NodeId, NodeInfo } from '../../contracts/index.ts';
+
+import type { NodeId, NodeInfo } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import type { Epoch } from './snapshot-image.ts';
 
 /** Returns true if this incarnation of a node has voted. */

@@ -1,4 +1,5 @@
-import type { CoordNum, Entry, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { CoordNum, Proposal, RoundNum } from '../../contracts/index.ts';
+import type { Entry } from '../../contracts/message.ts';
 import { sameCoordNum } from './coord-num.ts';
 
 /** The entries of consecutive rounds under one coordination number. The protocol proposes, stores and commits them together. */

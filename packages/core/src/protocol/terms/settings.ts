@@ -4,18 +4,17 @@ import type {
   CandidateVote,
   ClusterId,
   CoordNum,
-  Entry,
   FoundingSnapshot,
-  IncarnationId,
   LifeId,
   Member,
-  MemberChange,
   NodeId,
   NodeInfo,
-  Rejoin,
   ReplacedEntry,
   RoundNum,
 } from '../../contracts/index.ts';
+import type { MemberChange, Rejoin } from '../../contracts/member-change.ts';
+import type { Entry } from '../../contracts/message.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 
 /** The vote on a candidate, with encoded data. */
 export type EncodedCandidateVote = { readonly vote: CandidateVote['vote']; readonly data: Uint8Array };

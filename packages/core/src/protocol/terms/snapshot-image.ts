@@ -1,7 +1,6 @@
 import type {
   CoordNum,
   Founding,
-  IncarnationId,
   Member,
   MemberFact,
   NodeId,
@@ -10,6 +9,7 @@ import type {
   Proposal,
   RoundNum,
 } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 
 /** The voters of the rounds from `from` until the next epoch. Each of them votes under one incarnation. */
 export interface Epoch {

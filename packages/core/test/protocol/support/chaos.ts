@@ -1,5 +1,7 @@
 import type { NodeId } from '../../../src/contracts/index.ts';
-import type { Origin, Settlement, Tuning, VoterHooks } from '../../../src/protocol/index.ts';
+import type { Origin, VoterHooks } from '../../../src/protocol/index.ts';
+import type { Settlement } from '../../../src/protocol/terms/effect.ts';
+import type { Tuning } from '../../../src/protocol/terms/settings.ts';
 import { idsIn, textOf, willingVoter } from './entries.ts';
 import { isMajority } from './log-model.ts';
 import { Seeded } from './seeded.ts';

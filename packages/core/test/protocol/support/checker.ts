@@ -1,10 +1,7 @@
-import type { CoordNum, Entry, Founding, Message, NodeId, Proposal, RoundNum } from '../../../src/contracts/index.ts';
-import {
-  compareCoordNums,
-  type DurableRecord,
-  type ProtocolEvent,
-  type Settlement,
-} from '../../../src/protocol/index.ts';
+import type { CoordNum, Founding, Message, NodeId, Proposal, RoundNum } from '../../../src/contracts/index.ts';
+import type { Entry } from '../../../src/contracts/message.ts';
+import { compareCoordNums, type DurableRecord } from '../../../src/protocol/index.ts';
+import type { ProtocolEvent, Settlement } from '../../../src/protocol/terms/effect.ts';
 import { numberOf, textOf } from './entries.ts';
 import { isMajority, LogModel } from './log-model.ts';
 import type { WorldNode } from './world-node.ts';

@@ -1,5 +1,6 @@
 import type { Founding, Message, Proposal } from '../../../src/contracts/index.ts';
-import type { DurableRecord, ProtocolEvent, Settlement } from '../../../src/protocol/index.ts';
+import type { DurableRecord } from '../../../src/protocol/index.ts';
+import type { ProtocolEvent, Settlement } from '../../../src/protocol/terms/effect.ts';
 import { numberOf, textOf } from './entries.ts';
 
 const decoder = new TextDecoder();

@@ -1,5 +1,7 @@
 import { encodeUtf8 } from '../../../src/bytes/utf8.ts';
-import type { CoordNum, Entry, MemberChange, Rejoin } from '../../../src/contracts/index.ts';
+import type { CoordNum } from '../../../src/contracts/index.ts';
+import type { MemberChange, Rejoin } from '../../../src/contracts/member-change.ts';
+import type { Entry } from '../../../src/contracts/message.ts';
 import { makeEntry, payloadOf } from '../../../src/formats/entry.ts';
 import { readEntry } from '../../../src/formats/proposals.ts';
 import {

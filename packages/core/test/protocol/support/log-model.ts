@@ -1,4 +1,6 @@
-import type { Entry, Founding, Member, MemberChange, NodeId, RoundNum } from '../../../src/contracts/index.ts';
+import type { Founding, Member, NodeId, RoundNum } from '../../../src/contracts/index.ts';
+import type { MemberChange } from '../../../src/contracts/member-change.ts';
+import type { Entry } from '../../../src/contracts/message.ts';
 import { systemEntries } from './entries.ts';
 import { TestState } from './test-state.ts';
 

@@ -1,4 +1,5 @@
-import type { Entry, Member, RoundNum } from '../../../src/contracts/index.ts';
+import type { Member, RoundNum } from '../../../src/contracts/index.ts';
+import type { Entry } from '../../../src/contracts/message.ts';
 import type { SnapshotImage, StateReport } from '../../../src/protocol/index.ts';
 import { textOf } from './entries.ts';
 

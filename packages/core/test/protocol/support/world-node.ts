@@ -1,27 +1,17 @@
-import type {
-  ClusterId,
-  IncarnationId,
-  Member,
-  Message,
-  NodeInfo,
-  Proposal,
-  RoundNum,
-  Sender,
-} from '../../../src/contracts/index.ts';
+import type { ClusterId, Member, Message, NodeInfo, Proposal, RoundNum, Sender } from '../../../src/contracts/index.ts';
+import type { IncarnationId } from '../../../src/contracts/numbers.ts';
 import {
-  type AttemptFailure,
   type DurableRecord,
   type Effect,
   IdentityConflict,
   type Input,
   type Origin,
   Protocol,
-  type ProtocolEvent,
   type ProtocolSettings,
-  type Settlement,
   type StateReport,
-  sameCoordNum,
 } from '../../../src/protocol/index.ts';
+import { sameCoordNum } from '../../../src/protocol/terms/coord-num.ts';
+import type { AttemptFailure, ProtocolEvent, Settlement } from '../../../src/protocol/terms/effect.ts';
 import { settingsOf, textOf } from './entries.ts';
 import { type TestSnapshot, TestState } from './test-state.ts';
 

@@ -1,16 +1,14 @@
 import type { ClusterId, Message, NodeId, NodeInfo, Proposal, RoundNum, Sender } from '../../../src/contracts/index.ts';
 import {
-  type AppendRequest,
-  type AttemptFailure,
   type DurableRecord,
   defaultTuning,
   type Origin,
-  type ProtocolEvent,
   type ProtocolSettings,
-  type Settlement,
   type SnapshotImage,
-  type Tuning,
 } from '../../../src/protocol/index.ts';
+import type { AttemptFailure, ProtocolEvent, Settlement } from '../../../src/protocol/terms/effect.ts';
+import type { AppendRequest } from '../../../src/protocol/terms/input.ts';
+import type { Tuning } from '../../../src/protocol/terms/settings.ts';
 import { Checker } from './checker.ts';
 import { describeEvent, describeMessage, describeRecord, describeSettlement } from './describe.ts';
 import { changeEntry, entryOf, idsIn, textOf } from './entries.ts';

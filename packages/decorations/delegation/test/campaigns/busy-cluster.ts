@@ -4,7 +4,7 @@ import { defineInternalDecoration, type InternalHost } from '@paxakos/core/inter
 import { volatileStorage } from '@paxakos/core/memory';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { heartbeats } from '@paxakos/heartbeats';
-import { Life, Scheduler, SeededRandom, SimulatedNetwork } from '@paxakos/simulator/browser';
+import { Life, Scheduler, SeededRandom, SimulatedNetwork } from '@paxakos/simulator/internal/browser';
 import { trackLeadership } from '@paxakos/track-leadership';
 import { delegation } from '../../src/index.ts';
 import type { TestNode } from '../test-cluster.ts';

@@ -1,9 +1,9 @@
 import { readvSync, statSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
-import type { InvalidationFeed } from '@paxakos/coordination';
+import type { InvalidationFeed } from '@paxakos/coordination/internal';
 import { endWithin, realTime, realTimers } from '@paxakos/core/plugin-kit';
-import { replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
+import { replicaNames, withShortPath } from '@paxakos/storage-fs/internal';
 import { feedSocketName } from '../folder/replicas-folder.ts';
 import { descriptorOf, type FeedGreeting } from './feed-socket.ts';
 

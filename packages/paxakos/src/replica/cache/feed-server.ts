@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import type { FeedRegistry } from '@paxakos/coordination';
 import type { InternalHost } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { type ClaimIdentity, localClaimOf } from '@paxakos/storage-fs/shared';
+import { type ClaimIdentity, localClaimOf } from '@paxakos/storage-fs/internal';
 import { feedSocketName } from '../folder/replicas-folder.ts';
 import { serveSocket } from '../folder/serve-socket.ts';
 import { descriptorOf, type FeedGreeting, hasSyncSockets } from './feed-socket.ts';
@@ -37,7 +37,7 @@ export class FeedServer {
 
   async #listen(host: InternalHost): Promise<void> {
     // Import lazily: every program loads this file, but only programs with locks or maps should load `@paxakos/coordination`.
-    const registry = (await import('@paxakos/coordination')).feedRegistryOf(host);
+    const registry = (await import('@paxakos/coordination/internal')).feedRegistryOf(host);
     const claim = registry && (await localClaimOf(this.#directory, host.storageHolders?.current ?? ''));
     this.#isUnsupported = claim === undefined;
     if (registry === undefined || claim === undefined || host.signal.aborted) return;

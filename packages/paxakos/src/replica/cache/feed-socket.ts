@@ -1,7 +1,7 @@
 // What the two ends of an invalidation feed share. Both use the descriptor of their Unix socket directly, because the streams of Node.js
 // would defer a read or a write to the event loop.
 import type { Socket } from 'node:net';
-import type { ClaimIdentity } from '@paxakos/storage-fs/shared';
+import type { ClaimIdentity } from '@paxakos/storage-fs/internal';
 
 /** The first bytes that the host sends, as JSON. */
 export interface FeedGreeting {

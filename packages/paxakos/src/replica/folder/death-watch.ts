@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import type { PaxakosNode } from '@paxakos/core';
 import { pause, realTimers } from '@paxakos/core/plugin-kit';
-import type { PortableLeases } from '@paxakos/leaser';
-import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
+import type { PortableLeases } from '@paxakos/leaser/internal';
+import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/internal';
 import { folderOf } from './replicas-folder.ts';
 
 /** The interval at which a disconnected socket is polled, in milliseconds. */

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { files, listenIn, type SocketServer, stateOf, watchSocket } from '@paxakos/storage-fs/shared';
+import { files, listenIn, type SocketServer, stateOf, watchSocket } from '@paxakos/storage-fs/internal';
 import { folderOf, makeFolder } from './replicas-folder.ts';
 
 /**

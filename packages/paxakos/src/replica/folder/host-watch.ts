@@ -1,7 +1,7 @@
 import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
 import type { ClientProblem } from '@paxakos/client';
-import { holderOf, isShortage, lackOf, remedyOf, unlessShortage } from '@paxakos/storage-fs/shared';
+import { holderOf, isShortage, lackOf, remedyOf, unlessShortage } from '@paxakos/storage-fs/internal';
 import { coalesced } from '../coalesced.ts';
 import type { StandbyState } from '../hosting/standby-terms.ts';
 import { type Notice, noticeIn, noticeNow, starterIn } from './replicas-folder.ts';

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { files } from '@paxakos/storage-fs/shared';
+import { files } from '@paxakos/storage-fs/internal';
 import { type SocketAddress, socketAddressIn } from './replicas-folder.ts';
 
 /**

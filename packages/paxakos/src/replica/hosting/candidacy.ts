@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { fakeTime } from '@paxakos/core/internal';
 import { realTimers } from '@paxakos/core/plugin-kit';
-import type { ProblemLog } from '@paxakos/logging';
+import type { ProblemLog } from '@paxakos/logging/internal';
 import { loadedDigest } from '../../edits/code-digest.ts';
 import { accessOf } from '../../member/keep-authorize.ts';
 import { type DefinedMember, definedKey } from '../../member/member-definition.ts';

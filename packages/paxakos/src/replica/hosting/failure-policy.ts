@@ -1,6 +1,6 @@
 // How a process reacts to each error of its member, and all timeouts and limits of a takeover. All times are in milliseconds.
 import { isPaxakosError } from '@paxakos/core';
-import { isShortage } from '@paxakos/storage-fs/shared';
+import { isShortage } from '@paxakos/storage-fs/internal';
 import type { Card } from '../folder/census-files.ts';
 
 export const never: number = Number.POSITIVE_INFINITY;

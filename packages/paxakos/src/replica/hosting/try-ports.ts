@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/internal';
 import { pause, realTimers } from '@paxakos/core/plugin-kit';
-import { holderOf } from '@paxakos/storage-fs/shared';
+import { holderOf } from '@paxakos/storage-fs/internal';
 import { addressPartsOf, connectTransport, isAddress } from '../../bus/connect-transport.ts';
 import { type Notice, noticeIn } from '../folder/replicas-folder.ts';
 import type { MemberOptions } from '../replica-options.ts';

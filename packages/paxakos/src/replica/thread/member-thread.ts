@@ -1,7 +1,7 @@
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { pause, realTimers, whenAborted } from '@paxakos/core/plugin-kit';
-import { hasAddressRoom } from '@paxakos/storage-fs/shared';
+import { hasAddressRoom } from '@paxakos/storage-fs/internal';
 import { loadMsMax } from '../../member/load-member.ts';
 import { currentProcessContext } from '../../member/process-context.ts';
 import { ownFile } from '../../packages/own-file.ts';

@@ -1,4 +1,4 @@
-import type { LogDetails, LogLevel } from '@paxakos/logging';
+import type { LogDetails, LogLevel } from '@paxakos/logging/internal';
 import type { TakeoverState } from '../hosting/takeover.ts';
 import type { PortableError } from './portable-error.ts';
 

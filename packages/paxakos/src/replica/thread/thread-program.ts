@@ -122,7 +122,7 @@ export const threadProgram: string = `(async (require) => {
   setEnvironmentData('paxakos.untracked', isUntracked);
   process.argv = [...now.argv];
   (${setDefaults})(defaults);
-  const ownUrl = () => require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
+  const ownUrl = () => require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/internal/replica-thread')).href;
   const definition = memberModule && (await (${loadDefinition})(memberModule, now));
   const program = memberModule ? definition[definedKey] : await import(ownUrl());
   await (program.runThread ?? program.default.runThread)(version, task, { definition, schemaPort });

@@ -1,5 +1,5 @@
 // Decides whether the options of a member can be copied to a worker thread.
-import type { ClientRecipe } from '@paxakos/coordination';
+import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { fakeTime, spelledFlags } from '@paxakos/core/internal';
 import { addressPartsOf, isAddress } from '../../bus/connect-transport.ts';
 import type { DefinedMember } from '../../member/member-definition.ts';

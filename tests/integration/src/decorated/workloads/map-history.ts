@@ -1,6 +1,7 @@
 // Map history: each value takes effect at most once, and never if its call has denied any effect. Versions rise.
 import assert from 'node:assert/strict';
-import type { KeyChange, VersionedMap } from '@paxakos/coordination';
+import type { KeyChange } from '@paxakos/coordination';
+import type { VersionedMap } from '@paxakos/coordination/internal';
 import { jsonCodec } from '@paxakos/core';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant } from '../workload.ts';

@@ -1,7 +1,8 @@
 // Limits of the maps: each change takes effect once, for the whole cluster. Values of several sizes
 // make pages split and merge, so the comparison of the states covers them.
 import assert from 'node:assert/strict';
-import type { MapLimitCalls, VersionedMap } from '@paxakos/coordination';
+import type { MapLimitCalls } from '@paxakos/coordination';
+import type { VersionedMap } from '@paxakos/coordination/internal';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { impatience, isWithoutEffect, outcomeOf, repeat } from './steps.ts';

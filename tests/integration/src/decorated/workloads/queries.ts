@@ -1,7 +1,8 @@
 // Queries: the round of the last note is a register that only grows. So a query is linearizable if it returns the round of a note, and no
 // lower one than any append or query that had ended before it began. A watch begins like a query, grows, and reaches the last note.
 import assert from 'node:assert/strict';
-import { ownQueries, type QueryCalls } from '@paxakos/coordination';
+import type { QueryCalls } from '@paxakos/coordination';
+import { ownQueries } from '@paxakos/coordination/internal';
 import type { AnyLogEntry, Commit } from '@paxakos/core';
 import { type DecoratedState, OwnState } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';

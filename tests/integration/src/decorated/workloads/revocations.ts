@@ -2,7 +2,8 @@
 // was named is revoked, and `list` no longer shows it afterwards. `list` and `watch` show each call under its label, and never an earlier
 // holder after a later one. After the faults, `holdMsMax` alone hands the lock from one hung job to the next.
 import assert from 'node:assert/strict';
-import type { Lock, LockStatus, Locks } from '@paxakos/coordination';
+import type { LockStatus, Locks } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import type { LeaseLostError } from '@paxakos/leaser';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { HolderWatch } from './holder-watch.ts';

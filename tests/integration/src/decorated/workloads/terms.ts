@@ -1,7 +1,8 @@
 // Terms: an election has one job at a time, also while a withdrawn job ends within its grace. `HolderWatch` checks this rule and the tokens.
 // An elected process finds no earlier leader. A watch yields each leader at most once. After the faults, every candidate is elected.
 import assert from 'node:assert/strict';
-import type { Lock, LockHolder } from '@paxakos/coordination';
+import type { LockHolder } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import { isPaxakosError } from '@paxakos/core';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { HolderWatch } from './holder-watch.ts';

@@ -1,0 +1,35 @@
+/** Code that the packages of paxakos share. It can change in any release. */
+
+export type { PortableLeases } from '@paxakos/leaser/internal';
+export { checkRequest, type InvalidationFeed, Probe } from '@paxakos/link/internal';
+export { describedAppends } from './application-state/fields/described-appends.ts';
+export type { MemberVersion } from './application-state/member-version.ts';
+export type { QueryFunctions, UnknownQueries } from './application-state/query-api.ts';
+export { queryCalls } from './application-state/query-calls.ts';
+export { ownQueries } from './application-state/serve-queries.ts';
+export { typeGate } from './application-state/type-gate.ts';
+export { untilReloaded } from './application-state/until-reloaded.ts';
+export { usedBy } from './application-state/used-by.ts';
+export { versionLayers } from './application-state/version-layers.ts';
+export type { MemberVersionApi, VersionStatus } from './application-state/versions/version-status.ts';
+export { connectCoordinated } from './connect/connect-coordinated.ts';
+export { checkedSignal } from './locks/lock-options.ts';
+export { locksIn } from './locks/lock-page.ts';
+export type { Lock } from './locks/locks-api.ts';
+export { feedRegistryOf } from './maps/cache/key-tracker.ts';
+export type { VersionedMap } from './maps/calls/cluster-map.ts';
+export { oversizedLimits } from './maps/calls/oversized-limits.ts';
+export { furtherMap, type MapInputs } from './maps/maps.ts';
+export { mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
+export { pluginMap, type RecipeData } from './maps/plugin-map.ts';
+export { deferredMap, operatedMap } from './maps/replicated-map.ts';
+export type { SchemaResult } from './maps/schemas/value-schema.ts';
+export { eachGroupIn } from './presence/group-listing.ts';
+export { recipesOf } from './recipe/define-recipe.ts';
+export type { ClientRecipe } from './recipe/index.ts';
+export { endOfCall } from './shared/end-of-call.ts';
+export { memberClocksOf } from './shared/member-clocks.ts';
+export { outsideTransactions } from './shared/running-transaction.ts';
+export { leasesIn } from './state/combined/coordinated.ts';
+export { versionedFactory } from './state/combined/versioned-state.ts';
+export { reservedNames } from './state/entries/reserved-names.ts';
