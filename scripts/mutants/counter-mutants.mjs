@@ -76,7 +76,12 @@ const ofRanges = [
     'for (const key of keys) this.#change({ map, key });',
     'for (const key of keys) this.#maps.get(map)?.delete(key);',
   ],
-  ['P12 a range deletion ends after its first entry', 'while (count === entryChangesMax)', 'while (false)'],
+  [
+    `${maps}/calls/delete-prefix.ts`,
+    'P12 a range deletion ends after its first entry',
+    'while (count === entryChangesMax)',
+    'while (false)',
+  ],
   [
     `${maps}/remote/read-pages.ts`,
     'P12 a range mixes the pages of two moments',

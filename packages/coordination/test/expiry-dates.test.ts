@@ -154,7 +154,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers))
   test(`ttlMs: a ${user} refuses a date at each call, and takes 20 to 25 days without a warning`, async (t) => {
     const { cluster, clock } = await datedCluster();
     const maps = await mapsOf(cluster);
-    const calls = (ttlMs: number) => [
+    const calls = (ttlMs: number): (() => Promise<unknown>)[] => [
       () => maps.stock.set('k', 1, { ttlMs }),
       () => maps.stock.increment('k', 1, { ttlMs }),
       () => maps.transaction(({ stock }) => stock.set('k', 1, { ttlMs })),

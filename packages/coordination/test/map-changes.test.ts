@@ -185,6 +185,7 @@ test('H41: a write waits while its member, like one of 0.10, refuses batches for
   let refusesUntil = clock.now + 3_000;
   const refuse = defineRecipe({
     name: 'refuse',
+    inert: undefined as never,
     create({ link }) {
       const append = link.createAppender();
       const refusal = () => new UpgradeError('a batch', 9, new Map([['b', versionOfPeer]]), 'maps');

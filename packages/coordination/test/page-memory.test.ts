@@ -7,7 +7,7 @@ import { MapItems } from '../src/state/items/map-items.ts';
 const keyOf = (at: number): string => (Math.imul(at, 2_654_435_761) >>> 0).toString(36);
 
 function filled(count: number): MapItems {
-  const items = new MapItems('m', new KeyLifetimes(0));
+  const items = new MapItems('m', new KeyLifetimes(0, undefined));
   for (let at = 0; at < count; at += 1) items.set(keyOf(at), at + 1, undefined, new Uint8Array(500).fill(at));
   return items;
 }
@@ -48,7 +48,7 @@ test.serial('pages: one change frees the whole block in which they came from a s
     end += length;
     return block.subarray(end - length, end);
   });
-  const items = new MapItems('m', new KeyLifetimes(0), views);
+  const items = new MapItems('m', new KeyLifetimes(0, undefined), views);
   items.set(keyOf(50), 101, undefined, new Uint8Array(500).fill(50));
   t.false(items.freeze().some(({ buffer }) => buffer === block.buffer));
   for (let at = 0; at < 100; at += 1) t.deepEqual(items.get(keyOf(at))?.value, new Uint8Array(500).fill(at));
