@@ -263,27 +263,20 @@ test('map list --reverse and delete --prefix: cover several pages, and spare oth
   if (isVerifying) t.like(await cli('delete to --prefix= --yes'), { code: 0, out: 'deleted 2 keys\n' });
 });
 
-test('map delete --prefix: also deletes a key that is written meanwhile, and warns of a flood', async (t) => {
-  const { node, to, cli } = await start(t);
-  const fill = (length: number) => Promise.all(Array.from({ length }, (_, at) => to.set(`old/${1_000 + at}`, 1)));
+test('map delete --prefix: leaves no count from before, in one call', async (t) => {
+  const { to, cli } = await start(t);
+  await Promise.all(Array.from({ length: 1_100 }, (_, at) => to.set(`old/${1_000 + at}`, 100)));
   const remove = to.delete.bind(to);
-  let passes = 0;
-  let traffic = async (): Promise<unknown> => passes === 1 && to.set('old/2099', 2);
-  // The writes are queued right behind the first batch of a pass.
-  Object.assign(node.maps.to, {
+  let calls = 0;
+  // The increment is queued right behind the first batch.
+  Object.assign(to, {
     async delete(...args: Parameters<typeof remove>) {
-      passes += 1;
-      return (await Promise.all([remove(...args), traffic()]))[0];
+      calls += 1;
+      return (await Promise.all([remove(...args), to.increment('old/2099')]))[0];
     },
   });
-  await fill(1_100);
-  t.like(await cli('delete to --prefix old/'), { code: 0, out: 'deleted 1,100 keys\n' });
-  t.deepEqual(await contentOf(to), []);
-  await fill(1_100);
-  traffic = () => fill(1_100);
-  const flooded = await cli('delete to --prefix old/');
-  t.deepEqual([flooded.code, passes], [0, 12]);
-  t.regex(flooded.err, /written as fast as they are deleted, so some may remain/);
+  t.deepEqual(await cli('delete to --prefix old/'), { code: 0, out: 'deleted 1,100 keys\n', err: '' });
+  t.deepEqual([await contentOf(to), calls], [[], 1]);
 });
 
 test('guide: a map moves from one service of replicas to another', async (t) => {
