@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isPaxakosError, StoppedError } from 'paxakos';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
-import { type OutputArguments, print, say } from '../terminal/output.ts';
+import { type OutputArguments, print } from '../terminal/output.ts';
 import { freePorts } from './free-ports.ts';
 import { rulesOf } from './rules-file.ts';
 import { failureOf, type ServedMember, startMember } from './start-member.ts';
