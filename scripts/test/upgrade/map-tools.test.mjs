@@ -13,7 +13,7 @@ const token = 'the-admin-token';
 /** Each of these lines comes close to a refusal or a warning. */
 const typedLines = [
   '\ufeff{"key":"floats","value":[0.1,0.10000000000000001,0.30000000000000004,1.10,1E5,1e21,9.9999999999999992e+22,5e-324,-0.0]}',
-  '{"key":"integers","value":[9007199254740993.0e-3,9223372036854776000,9223372036854775808.0,"732189744448016455.0"]}',
+  '{"key":"integers","value":[9007199254740991.0,9223372036854776000,9223372036854775808.0,"732189744448016455.0"]}',
   '',
   '{"key":"fields","value":{"a":{"a":1},"b":[{"a":2},{"a":3}],"c":"\\"a\\":4,\\"a\\":5","expiresAt":"never"},"version":7}',
   '{"key":"twice","value":[1,2],"value":[1, 2]}',
