@@ -39,13 +39,10 @@ function* unusedPackageWarnings() {
   }
 }
 
-/** Returns the file that contains this code, which may be a bundle. */
+/** Returns the file that contains this code, which may be a bundle. A context of its own has its own `Error`, so the application's stays as it is. */
 function ownFile() {
-  const before = { prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'), stackTraceLimit: Error.stackTraceLimit };
-  try {
-    Object.assign(Error, { stackTraceLimit: 1, prepareStackTrace: (_error, sites) => sites });
-    return new Error('here').stack[0].getFileName();
-  } finally {
-    Object.assign(Error, before);
-  }
+  const source = 'Error.prepareStackTrace = (_, sites) => sites; () => new Error().stack';
+  const readSites = globalThis.process.getBuiltinModule('vm').runInNewContext(source);
+  // The first frame is `readSites`.
+  return readSites()[1].getFileName();
 }
