@@ -217,6 +217,33 @@ test.serial(
   },
 );
 
+test.serial(
+  'H116 directory: a package of a workspace has its own data, although its tool is a link to a package with data',
+  async (t) => {
+    const folder = await enterFolder(t);
+    for (const name of ['tool', 'web', 'shop']) {
+      await mkdir(`${name}/node_modules`, { recursive: true });
+      await writeFile(`${name}/package.json`, '{}');
+    }
+    await mkdir('node_modules');
+    await writeFile('tool/bin.js', '');
+    await leaveLiterally('tool/data');
+    await symlink('../tool', 'node_modules/tool');
+    await symlink('../../tool', 'web/node_modules/tool');
+    const from = (cwd: string, program: string) => {
+      process.chdir(join(folder, cwd));
+      process.argv[1] = join(folder, program);
+      return open('data');
+    };
+    const refusal = { message: /and not to the data in/ };
+    await t.throwsAsync(from('.', 'node_modules/tool/bin.js'), refusal, 'a folder that is no package');
+    await t.throwsAsync(from('shop', 'web/node_modules/tool/bin.js'), refusal, 'the tool of another package');
+    await t.throwsAsync(from('shop', 'tool/bin.js'), refusal, 'a program that is not installed');
+    t.like(await from('web', 'web/node_modules/tool/bin.js'), { name: join(folder, 'web/data') });
+    t.like(await from('shop', 'node_modules/tool/bin.js'), { name: join(folder, 'shop/data') });
+  },
+);
+
 test.serial('H116 directory: data in a build folder still opens, and a link may lead out of that folder', async (t) => {
   await enterFolder(t);
   await leaveLiterally('.next/standalone/data');

@@ -9,7 +9,7 @@ import type { Located } from '../stable-storage.ts';
 import { codeOf, isShortage, unlessShortage } from '../storage-errors.ts';
 import { buildFolderOf } from './build-folder.ts';
 import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
-import { isPackageWithin, programPackage } from './program-package.ts';
+import { programPackage, usesProgramAsTool } from './program-package.ts';
 import { type PathReading, pathProblemOf, readPath, separator } from './read-path.ts';
 import { isTestRun } from './test-run.ts';
 
@@ -131,7 +131,7 @@ export class DirectorySetting {
     const problem = `it leads from the current directory to ${showText(directory)}, and not to the data in ${showText(usual)}. ${effect}`;
     const refusal = this.#refusal(problem, 'pass the absolute path of the directory that you mean');
     // A test starts the program in a temporary folder on purpose. A package of a workspace may run a tool that the workspace has installed.
-    if (!hasData && !isTestRun() && !(await isPackageWithin(home, this.#base))) throw refusal;
+    if (!hasData && !isTestRun() && !(await usesProgramAsTool(home, this.#base))) throw refusal;
     return { directory, trouble: { type: 'misspelled', reason: refusal.message } };
   }
 

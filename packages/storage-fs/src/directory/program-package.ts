@@ -5,14 +5,26 @@ import { realpath, stat } from '../files/file-calls.ts';
 /** Matches build folders, such as `.next`. Compilers and frameworks put a `package.json` there, but it is not the program's own. */
 const generated = /^(\..*|dist|build)$/;
 
-/** Resolves to true if `folder` is a package of its own inside the package `home`. */
-export async function isPackageWithin(home: string, folder: string): Promise<boolean> {
-  const isBelow =
-    folder.startsWith(join(home, sep)) &&
-    !relative(home, folder)
-      .split(sep)
-      .some((name) => generated.test(name));
-  return isBelow && (await exists(join(folder, 'package.json')));
+const modules = `${sep}node_modules${sep}`;
+
+/** Returns the path of the running script, with its links. pm2 starts a file of its own, which loads the program. */
+const givenProgram = (): string | undefined => process.env['pm_exec_path'] ?? process.argv[1];
+
+/**
+ * Resolves to true if `folder` is a package of a workspace, which uses the running script as a tool. It then lies inside the script's package `home`,
+ * or the script was started through a link in a `node_modules` that the package uses.
+ */
+export async function usesProgramAsTool(home: string, folder: string): Promise<boolean> {
+  const [owner = '', installed] = givenProgram()?.split(modules) ?? [];
+  const installer = installed === undefined ? undefined : await realPathOf(owner);
+  const isUser = isWithin(home, folder) || (installer !== undefined && isWithin(installer, folder));
+  return isUser && (await exists(join(folder, 'package.json')));
+}
+
+/** Returns true if `folder` is `outer`, or lies below it and in no build folder. */
+function isWithin(outer: string, folder: string): boolean {
+  const names = relative(outer, folder).split(sep);
+  return join(folder, sep).startsWith(join(outer, sep)) && !names.some((name) => generated.test(name));
 }
 
 /**
@@ -20,11 +32,10 @@ export async function isPackageWithin(home: string, folder: string): Promise<boo
  * `next`, this is the package that has installed the tool. Resolves to `undefined` for a global tool, and if the process runs no script.
  */
 export async function programPackage(): Promise<string | undefined> {
-  // pm2 starts a file of its own, which loads the program.
-  const given = process.env['pm_exec_path'] ?? process.argv[1];
+  const given = givenProgram();
   const program = given === undefined ? undefined : await realPathOf(given);
   if (program === undefined) return undefined;
-  const [own = program, installed] = program.split(`${sep}node_modules${sep}`);
+  const [own = program, installed] = program.split(modules);
   const packages: string[] = [];
   for (let folder = own; folder !== dirname(folder); folder = dirname(folder))
     if (await exists(join(folder, 'package.json'))) packages.push(folder);
