@@ -38,8 +38,11 @@ test('clusterFromEnvironment: reads values as env files leave them', (t) => {
   for (const list of ['"a,b,c"\r', ' a, b , c ', 'a,b,c,', '"a","b","c"', 'a,\nb,\nc\n', "\ufeff'a,b,c'"])
     t.deepEqual(clusterFromEnvironment({ ...whole, PAXAKOS_ID: '"a"\r', PAXAKOS_MEMBERS: list }), read, list);
   const file = join(dataFolder(t), 'bus');
+  writeFileSync(file, `\ufeff${whole.PAXAKOS_BUS}\r\n`);
+  const withFile = { ...whole, PAXAKOS_BUS: '', PAXAKOS_BUS_FILE: file };
+  t.deepEqual(clusterFromEnvironment(withFile), read);
   writeFileSync(file, `\ufeff${whole.PAXAKOS_BUS}\r\n`, 'utf16le');
-  t.deepEqual(clusterFromEnvironment({ ...whole, PAXAKOS_BUS: '', PAXAKOS_BUS_FILE: file }), read);
+  t.throws(() => clusterFromEnvironment(withFile), { message: /^PAXAKOS_BUS_FILE .*not UTF-8.*save it as UTF-8/ });
   t.is(clusterFromEnvironment({ ...whole, PAXAKOS_ID: 'd' }).id, 'd');
   t.like(clusterFromEnvironment({ PAXAKOS_ID: 'p-1', PAXAKOS_SERVICE: 'peers', PAXAKOS_CLUSTER: 'shop' }), {
     address: 'tcp://p-1.peers:7000',

@@ -1,4 +1,5 @@
 // Settings that come from an option, or else from the environment.
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { InvalidError } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import * as shared from 'paxakos/internal/environment';
@@ -23,19 +24,27 @@ export function withUsageErrors<Args extends unknown[], Result>(
   };
 }
 
-export const contentOf: typeof shared.contentOf = withUsageErrors(shared.contentOf);
+/** Windows PowerShell and Notepad write UTF-16, with a byte order mark. */
+const decode = (bytes: Uint8Array): string => new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes);
+
+/** Returns the settings in these flags, and in the environment. */
+export function sourceOf(flags: Readonly<Record<string, string | undefined>>): shared.SettingSource {
+  return new shared.SettingSource(process.env, flags, decode);
+}
+
+export const contentOf = (setting: Setting): string => withUsageErrors(shared.contentOf)(setting, decode);
 export const integerOf: typeof shared.integerOf = withUsageErrors(shared.integerOf);
 export const membersOf: typeof shared.membersOf = withUsageErrors(shared.membersOf);
 
 /** Returns the value of an option, or else that of its environment variable, such as PAXAKOS_URL for `--url`. */
 export function settingOf(option: string, given: string | undefined): Setting | undefined {
-  const source = new shared.SettingSource(process.env, { [option]: given });
+  const source = sourceOf({ [option]: given });
   return withUsageErrors(() => source.get(option))();
 }
 
 /** Returns a setting that may also be in a file, as with `--token` and `--token-file`. */
 export function secretOf(option: string, given: string | undefined, file: string | undefined): Setting | undefined {
-  const source = new shared.SettingSource(process.env, { [option]: given, [`${option}-file`]: file });
+  const source = sourceOf({ [option]: given, [`${option}-file`]: file });
   return withUsageErrors(() => source.secret(option))();
 }
 

@@ -2,9 +2,9 @@ import { hostname } from 'node:os';
 import type { Member } from '@paxakos/core';
 import { readHost, showText } from '@paxakos/settings';
 import { isLoopback } from '@paxakos/settings/internal';
-import { clusterSettingsOf, SettingSource } from 'paxakos/internal/environment';
+import { clusterSettingsOf } from 'paxakos/internal/environment';
 import { pathOf } from '../cli/options.ts';
-import { integerOf, type Setting, settingOf, withUsageErrors } from '../cli/settings.ts';
+import { integerOf, type Setting, settingOf, sourceOf, withUsageErrors } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
 import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
@@ -58,7 +58,7 @@ const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&').toLo
 
 function readSettings(given: ServeArguments, host: string = hostname()): MemberSettings {
   const flags = Object.entries(given).map(([name, value]) => [flagOf(name), value]);
-  const source = new SettingSource(process.env, Object.fromEntries(flags));
+  const source = sourceOf(Object.fromEntries(flags));
   const { bus, busDefault, ...membership } = clusterSettingsOf(source, host);
   const [list, replicas] = [source.get('--members'), source.get('--replicas')];
   if (list !== undefined && replicas !== undefined)

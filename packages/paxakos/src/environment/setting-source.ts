@@ -13,6 +13,11 @@ export interface Setting {
   readonly text: string;
 }
 
+/** Turns the bytes of a file into text, and throws if they are not valid. */
+type Decode = (bytes: Uint8Array) => string;
+
+const strictUtf8: Decode = (bytes) => new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+
 /** Returns the name of the environment variable for a flag, such as `PAXAKOS_ADMIN_PORT` for `--admin-port`. */
 const variableOf = (flag: string): string => `PAXAKOS_${flag.slice(2).replaceAll('-', '_').toUpperCase()}`;
 
@@ -34,10 +39,12 @@ function refuseComment(name: string, typed: string): void {
 export class SettingSource {
   readonly #environment: Environment;
   readonly #flags: Environment | undefined;
+  readonly #decode: Decode;
 
-  constructor(environment: Environment, flags?: Environment) {
+  constructor(environment: Environment, flags?: Environment, decode: Decode = strictUtf8) {
     this.#environment = environment;
     this.#flags = flags;
+    this.#decode = decode;
   }
 
   /** Returns the value of a flag, or else that of its environment variable. An empty variable counts as absent. */
@@ -60,7 +67,7 @@ export class SettingSource {
     const [plain, file] = both.map((each) => (given.length === 0 || given.includes(each) ? this.get(each) : undefined));
     if (file === undefined) return plain;
     if (plain !== undefined) throw bothSet(plain, file);
-    const text = cleanSetting(contentOf(file));
+    const text = cleanSetting(contentOf(file, this.#decode));
     if (text !== '') return { name: file.name, text };
     throw new InvalidError(
       file.name,
@@ -94,12 +101,19 @@ export function wrongSetting({ name, text }: Setting, remedy: string, verb = 'is
 export const withoutLogin = (text: string): string => text.replace(/:(\/\/)?.*@/s, ':$1…@');
 
 /** Returns the text of the file that a setting names. */
-export function contentOf({ name, text }: Setting): string {
+export function contentOf(setting: Setting, decode: Decode): string {
+  const bytes = bytesOf(setting);
   try {
-    const bytes = readFileSync(text);
-    // Windows PowerShell and Notepad write UTF-16, with a byte order mark.
-    if (bytes[0] === 0xfe && bytes[1] === 0xff && bytes.length % 2 === 0) bytes.swap16();
-    return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+    return decode(bytes);
+  } catch {
+    const problem = `is ${showText(setting.text)}, which is not UTF-8 (Windows PowerShell writes UTF-16)`;
+    throw new InvalidError(setting.name, undefined, 'save it as UTF-8', problem);
+  }
+}
+
+function bytesOf({ name, text }: Setting): Uint8Array {
+  try {
+    return readFileSync(text);
   } catch (error) {
     // Do not attach the system error as `cause`. It contains the file name, and the user may have passed the secret itself as that name.
     const problem = `cannot be read (${(error as NodeJS.ErrnoException).code} for ${showPath(text)})`;
