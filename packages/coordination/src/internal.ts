@@ -17,7 +17,6 @@ export { checkedSignal } from './locks/lock-options.ts';
 export { locksIn } from './locks/lock-page.ts';
 export type { Lock } from './locks/locks-api.ts';
 export { feedRegistryOf } from './maps/cache/key-tracker.ts';
-export type { VersionedMap } from './maps/calls/cluster-map.ts';
 export { oversizedLimits } from './maps/calls/oversized-limits.ts';
 export { furtherMap, type MapInputs } from './maps/maps.ts';
 export { mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';

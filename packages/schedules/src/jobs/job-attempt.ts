@@ -1,5 +1,5 @@
-import type { ClusterLink, SignalOptions } from '@paxakos/coordination';
-import type { Lock, VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterLink, ClusterMap, SignalOptions } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import {
   type EnclosingRun,
   type JobPlan,
@@ -23,7 +23,7 @@ import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.t
 /** The parts of a member or a client that its jobs use. */
 export interface JobParts extends LoopParts {
   readonly link: ClusterLink;
-  readonly jobs: VersionedMap;
+  readonly jobs: ClusterMap;
   readonly runs: RunCalls;
   readonly slicer: HandlerTimeSlicer;
   /**

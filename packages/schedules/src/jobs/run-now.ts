@@ -1,5 +1,4 @@
-import type { ClusterTime, SignalOptions } from '@paxakos/coordination';
-import type { VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap, ClusterTime, SignalOptions } from '@paxakos/coordination';
 import { abortable } from '../runs/waiting.ts';
 import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { positionOf } from './queued-job.ts';
@@ -24,11 +23,11 @@ function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
  * although they read concurrently.
  */
 export class RunNowWriter {
-  readonly #jobs: VersionedMap;
+  readonly #jobs: ClusterMap;
   /** Resolves once each earlier call of `write` has sent its write to the cluster, or has found that it needs none. */
   #sent: Promise<unknown> = Promise.resolve();
 
-  constructor(jobs: VersionedMap) {
+  constructor(jobs: ClusterMap) {
     this.#jobs = jobs;
   }
 

@@ -1,4 +1,5 @@
-import type { Lock, VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap } from '@paxakos/coordination';
+import type { Lock } from '@paxakos/coordination/internal';
 import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
@@ -22,7 +23,7 @@ function around(recordOf: (token: number) => JobRecord): { readonly head: Uint8A
 /** The dependencies of a `SharedLock`. */
 export interface SharingParts {
   readonly clock: Clock;
-  readonly jobs: VersionedMap;
+  readonly jobs: ClusterMap;
   readonly runs: RunCalls;
   /** Resolves just before the next claims are sent, so that the result of a run shares their log entry. */
   nextBatch(this: void): Promise<void>;

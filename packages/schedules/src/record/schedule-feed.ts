@@ -1,5 +1,4 @@
-import type { KeyValue } from '@paxakos/coordination';
-import type { VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap, KeyValue } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 
@@ -28,7 +27,7 @@ class Mirror {
     return this.#items !== undefined;
   }
 
-  async run(map: VersionedMap, prefix: string): Promise<void> {
+  async run(map: ClusterMap, prefix: string): Promise<void> {
     const onReset = (all: readonly KeyValue<unknown>[]): void => {
       this.#items = new Map(all.map((item) => [item.key, item]));
       for (const each of this.followers.keys()) this.#notify(each);
@@ -48,13 +47,13 @@ class Mirror {
 
 /** Notifies the loops of one process when their schedules change. */
 export class ScheduleFeed {
-  readonly #map: VersionedMap;
+  readonly #map: ClusterMap;
   /** The mirrors, by the key prefix that they watch. */
   readonly #mirrors = new Map<string, Mirror>();
   /** True while schedules may share one watch of the whole map. It becomes false if `authorize` does not let this client list all schedules. */
   #mayShare = true;
 
-  constructor(map: VersionedMap) {
+  constructor(map: ClusterMap) {
     this.#map = map;
   }
 

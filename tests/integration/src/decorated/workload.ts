@@ -1,6 +1,5 @@
 import type { Client } from '@paxakos/client';
-import type { Elections, Locks } from '@paxakos/coordination';
-import type { VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap, Elections, Locks } from '@paxakos/coordination';
 import type { DriveContext } from '@paxakos/simulator';
 import type { DecoratedState } from './decorated-state.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
@@ -9,7 +8,7 @@ import type { FullyDecoratedNode } from './decoration-watch.ts';
 export interface CoordinationApis {
   readonly locks: Locks;
   readonly elections: Elections;
-  readonly maps: Readonly<Record<string, VersionedMap>>;
+  readonly maps: Readonly<Record<string, ClusterMap>>;
 }
 
 /** One life of a member, or one connection of a client. `Apis` are the further APIs that a workload needs. */

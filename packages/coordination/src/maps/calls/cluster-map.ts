@@ -320,6 +320,3 @@ export interface ClusterMap<Value = unknown, Input = Value> {
     options?: Pick<MapReadOptions, 'signal'>,
   ): Promise<{ readonly reached: number; readonly ceiling: number } | undefined>;
 }
-
-/** Another name of `ClusterMap`. */
-export type VersionedMap<Value = unknown, Input = Value> = ClusterMap<Value, Input>;

@@ -1,7 +1,6 @@
 // Map history: each value takes effect at most once, and never if its call has denied any effect. Versions rise.
 import assert from 'node:assert/strict';
-import type { KeyChange } from '@paxakos/coordination';
-import type { VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap, KeyChange } from '@paxakos/coordination';
 import { jsonCodec } from '@paxakos/core';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant } from '../workload.ts';
@@ -26,8 +25,8 @@ export class MapHistory<Value extends Unique = Unique> {
     this.#map = map;
   }
 
-  mapOf({ apis }: Participant): VersionedMap<Value> {
-    return apis.maps[this.#map] as VersionedMap<Value>;
+  mapOf({ apis }: Participant): ClusterMap<Value> {
+    return apis.maps[this.#map] as ClusterMap<Value>;
   }
 
   nextId(): number {

@@ -1,8 +1,7 @@
 // Limits of the maps: each change takes effect once, for the whole cluster. Values of several sizes
 // make pages split and merge, so the comparison of the states covers them.
 import assert from 'node:assert/strict';
-import type { MapLimitCalls } from '@paxakos/coordination';
-import type { VersionedMap } from '@paxakos/coordination/internal';
+import type { ClusterMap, MapLimitCalls } from '@paxakos/coordination';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { impatience, isWithoutEffect, outcomeOf, repeat } from './steps.ts';
@@ -28,7 +27,7 @@ class MapLimits implements WorkloadRun {
   }
 
   async #changeKey({ apis, context: { random } }: Participant): Promise<boolean> {
-    const map = apis.maps['sized'] as VersionedMap;
+    const map = apis.maps['sized'] as ClusterMap;
     const key = `key ${random.below(10)}`;
     const value = 'x'.repeat(random.pick([10, 900, 1_500]));
     return 'value' in (await outcomeOf<unknown>(random.chance(0.3) ? map.delete(key) : map.set(key, value)));
