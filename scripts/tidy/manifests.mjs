@@ -1,4 +1,4 @@
-// Rules about the fields of public `package.json` files that npm shows on its pages and uses for its search.
+// Rules about the fields of public `package.json` files: their entry points, and what npm shows on its pages and uses for its search.
 import { posix } from 'node:path';
 import { isManifest } from './repo.mjs';
 
@@ -42,11 +42,32 @@ function* keywordProblems({ keywords = [] }) {
   for (const keyword of keywords) if (!/^[a-z\d]+(-[a-z\d]+)*$/.test(keyword)) yield `${keyword} is not in kebab case`;
 }
 
+function undocumentedEntryPoints(files) {
+  const isPage = (path) => /(README|^docs\/(guides|reference)\/.*)\.md$/.test(path);
+  const pages = [...files].flatMap(([path, text]) => (isPage(path) ? [text] : []));
+  const isShown = (specifier) => pages.some((text) => text.includes(specifier));
+  return publicManifests(files).flatMap(({ path, manifest }) =>
+    Object.keys(manifest.exports ?? {})
+      .filter((entryPoint) => !/^\.\/(package\.json$|internal\b)/.test(entryPoint))
+      .filter((entryPoint) => !isShown(manifest.name + entryPoint.slice(1)))
+      .map((entryPoint) => `${path}: no page shows the entry point ${entryPoint}`),
+  );
+}
+
 const manifestOf = (manifest) => ['packages/a/package.json', JSON.stringify(manifest)];
 const repository = { type: 'git', url: 'git+https://git.example/a/b.git' };
 const root = ['package.json', JSON.stringify({ repository })];
 
 export const manifestRules = [
+  {
+    title: 'each entry point is documented, or named internal',
+    check: undocumentedEntryPoints,
+    bad: [[manifestOf({ name: 'a', exports: { './b': {} } }), ['packages/a/README.md', '# a']]],
+    good: [
+      [manifestOf({ name: 'a', exports: { './b': {} } }), ['packages/a/README.md', 'Import `a/b`.']],
+      [manifestOf({ name: 'a', exports: { './internal/b': {} } })],
+    ],
+  },
   {
     title: 'each public package.json has the repository address of the root package.json',
     check: addressProblems,
