@@ -5,13 +5,13 @@ import { seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
 import type { Locks } from '../../src/index.ts';
 import type { Lock } from '../../src/locks/locks-api.ts';
-import { durationMs, startedCluster } from '../client-cluster.ts';
+import { durationMs, startedCluster, withoutBatches } from '../client-cluster.ts';
 
 const names = ['x', 'y', 'z'];
 
 /** Resolves to the violations of one run, and to the number of holds. */
 async function run(seed: number): Promise<{ violations: readonly string[]; holds: number }> {
-  const cluster = await startedCluster(seed, seed % 4 === 3 ? { formatVersionMax: 1 } : {});
+  const cluster = await startedCluster(seed, seed % 4 === 3 ? withoutBatches : {});
   const { clock, network } = cluster;
   const timers = clock.view();
   const random = seeded(seed);
