@@ -82,8 +82,8 @@ export const jobGroupMutants = [
   ),
   ...of('schedules/schedules-recipe', cluster, [
     'the wrong clock of a member counts',
-    'index.adjustTo(reading);',
-    '',
+    'new JobIndex(context, clock,',
+    'new JobIndex(context, new CorrectedClock(context.clock, memberClocksOf(host)),',
     'is wrong by',
   ]),
   ...of('schedules/jobs/group-round-robin', cluster, [

@@ -1,4 +1,4 @@
-import type { ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
+import type { ClusterTime, ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
 import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
 import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
@@ -17,7 +17,7 @@ import { ScheduleReports } from './reports/schedule-reports.ts';
 import { resultOf, statusOf } from './reports/schedule-status.ts';
 import type { ScheduleTotals } from './reports/schedule-totals.ts';
 import { ClaimLoop, type LoopParts } from './runs/claim-loop.ts';
-import { ClusterClock, type ClusterTime } from './runs/cluster-clock.ts';
+import { ClusterClock } from './runs/cluster-clock.ts';
 import { checkedSchedule, checkName } from './runs/run-arguments.ts';
 import { abortable, Semaphore } from './runs/waiting.ts';
 import type { Schedules } from './schedules.ts';

@@ -26,7 +26,7 @@ import { JobProblems } from './reports/job-problems.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
 import { statusOf } from './reports/schedule-status.ts';
 import { ScheduleTotals } from './reports/schedule-totals.ts';
-import type { ClusterTime } from './runs/cluster-clock.ts';
+import type { TimeReport } from './runs/cluster-clock.ts';
 import { checkName } from './runs/run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
 import type { Schedules } from './schedules.ts';
@@ -150,7 +150,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
     checkOverdueWork(maps);
     if (hanging.isScanDue(maps)) void index.read((view) => hanging.scan(view), undefined);
   });
-  const time = async (): Promise<ClusterTime> => {
+  const time = async (): Promise<TimeReport> => {
     const reading = await clock.read();
     index.adjustToClock();
     const quotas = await host.node.read(quotasIn, { consistency: 'stale' }).catch(() => ({ isFull: false }));
@@ -175,7 +175,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
 /** Schedules with a date share the quota of jobs, but jobs must not crowd them out. So this many schedules are allowed even if that quota is full. */
 const assuredSchedules = 65_536;
 
-function quotasIn(state: unknown): Pick<ClusterTime, 'isFull' | 'nearLimit'> {
+function quotasIn(state: unknown): Pick<TimeReport, 'isFull' | 'nearLimit'> {
   const maps = mapsIn(state);
   return {
     isFull: maps.room.isFullOfJobs && maps.sizeOf(reservedNames.schedules.map.name) >= assuredSchedules,

@@ -5,7 +5,7 @@ import { ClusterClock } from '../src/runs/cluster-clock.ts';
 test('cluster clock: asks again if the process has paused before the answer', async (t) => {
   let now = 0;
   const clock = new ClusterClock({ now: () => now, after: () => () => {} }, async () => {
-    const time = { reached: now, ceiling: now, cluster: 'c' };
+    const time = { reached: now, ceiling: now, cluster: 'c', scheduleCount: 0, isFull: false };
     now = 60_000;
     return time;
   });
@@ -16,7 +16,7 @@ test('H111 cluster clock: the calls during a reading share the next one, or its 
   let [now, readings] = [0, 0];
   const clock = new ClusterClock({ now: () => now, after: () => () => {} }, async () => {
     if (++readings === 3) throw new Error('no majority');
-    return { reached: now, ceiling: now, cluster: 'c' };
+    return { reached: now, ceiling: now, cluster: 'c', scheduleCount: 0, isFull: false };
   });
   const first = clock.read();
   now = 7;

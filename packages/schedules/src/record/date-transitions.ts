@@ -1,5 +1,5 @@
 // The changes to the record of a schedule that runs only once, at a date. The functions are pure, and return the same record if nothing changes.
-import type { ClusterTime } from '../runs/cluster-clock.ts';
+import type { ClusterTime } from '@paxakos/coordination';
 import type { Schedule } from '../runs/run-arguments.ts';
 import { dateOf, endedKeptMs, hasEnded, isPauseSpan, type ScheduleRecord } from './schedule-record.ts';
 import { adapted, created, following, storedTimetable } from './tick-transitions.ts';

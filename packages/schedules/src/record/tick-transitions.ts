@@ -1,5 +1,5 @@
 // The changes of a record that concern its ticks. The functions are pure, and return the same record if nothing changes.
-import type { ClusterTime } from '../runs/cluster-clock.ts';
+import type { ClusterTime } from '@paxakos/coordination';
 import { backoffMsOf, type Schedule, waitingMax } from '../runs/run-arguments.ts';
 import type { Timetable } from '../ticks.ts';
 import { timetableOf } from '../timetable/timetable.ts';

@@ -18,7 +18,7 @@ import {
   waitMsOf,
 } from '../record/tick-transitions.ts';
 import { overdueAtOf } from '../reports/schedule-status.ts';
-import type { ClusterTime } from './cluster-clock.ts';
+import type { TimeReport } from './cluster-clock.ts';
 import type { JobCall } from './job-call.ts';
 import { joined, rankOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
@@ -253,7 +253,7 @@ export class ClaimLoop extends WorkLoop {
    * Decides the next step of the schedule. If the record needs an update, the result has that update and no `lane` to claim. So an update never
    * has to wait for the lock of a lane.
    */
-  #offerOf({ record: stored, hasTrigger }: Stored, time: ClusterTime): Offer {
+  #offerOf({ record: stored, hasTrigger }: Stored, time: TimeReport): Offer {
     const record = this.#updated(stored ?? created(this.#schedule, time, this.#spans), time);
     if (record !== stored) return { record };
     if (!this.hasDate) this.#noteRegistered();
@@ -264,7 +264,7 @@ export class ClaimLoop extends WorkLoop {
     return this.hasDate ? withStoredDate(this.#schedule, record) : this.#schedule;
   }
 
-  #updated(stored: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+  #updated(stored: ScheduleRecord, time: TimeReport): ScheduleRecord {
     if (hasEnded(stored)) return stored;
     const { clock, id, scheduleCount } = this.#parts;
     const schedule = this.#scheduleIn(stored);
@@ -277,7 +277,7 @@ export class ClaimLoop extends WorkLoop {
     return record.rollCall === undefined ? record : { ...record, rollCall: undefined };
   }
 
-  #idle(record: ScheduleRecord, time: ClusterTime): number {
+  #idle(record: ScheduleRecord, time: TimeReport): number {
     const times = [
       nextTickOf(record, this.#scheduleIn(record).timetable, time) - time.reached,
       Math.max(1, this.#assertsAt - this.#parts.clock.now()),
@@ -350,7 +350,7 @@ export class ClaimLoop extends WorkLoop {
    */
   async #change(
     write: Write,
-    time: ClusterTime,
+    time: TimeReport,
     choose: (offer: Offer) => Change | undefined,
   ): Promise<ScheduleRecord | undefined> {
     const { clock, reports } = this.#parts;

@@ -1,9 +1,9 @@
-import type { ClusterTime as MembersTime } from '@paxakos/coordination';
+import type { ClusterTime } from '@paxakos/coordination';
 import { freshReads } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 
 /** The cluster time as a member reports it, together with facts that schedules need. */
-export interface ClusterTime extends MembersTime {
+export interface TimeReport extends ClusterTime {
   /** The number of schedules in the cluster. It is sent with the time, because each claim reads the time anyway. */
   readonly scheduleCount: number;
   /** True if the quota allows no further schedule with a date. */
@@ -29,9 +29,9 @@ const answerMsMax = 5_000;
 /** The time of the cluster, as one process sees it. The process's own wall clock plays no part. */
 export class ClusterClock {
   readonly #clock: Clock;
-  readonly #ask: () => Promise<ClusterTime>;
+  readonly #ask: () => Promise<TimeReport>;
   readonly #followers = new Set<() => void>();
-  #last: ClusterTime | undefined;
+  #last: TimeReport | undefined;
   /** The cluster time minus the process's monotonic time. `#offsets` is the range of that offset since the listeners were last called. */
   #offset = 0;
   #offsets = { min: Number.POSITIVE_INFINITY, max: Number.NEGATIVE_INFINITY };
@@ -39,7 +39,7 @@ export class ClusterClock {
   #offsetMax = 0;
   #cancelPoll: (() => void) | undefined;
 
-  constructor(clock: Clock, ask: () => Promise<ClusterTime>) {
+  constructor(clock: Clock, ask: () => Promise<TimeReport>) {
     this.#clock = clock;
     this.#ask = ask;
   }
@@ -48,13 +48,13 @@ export class ClusterClock {
     return this.#last?.scheduleCount ?? 0;
   }
 
-  get nearLimit(): ClusterTime['nearLimit'] {
+  get nearLimit(): TimeReport['nearLimit'] {
     return this.#last?.nearLimit;
   }
 
   /** Returns an estimate of the cluster time without asking a member, which is good enough to set a timer. `read` must have resolved once before. */
-  estimate(): ClusterTime {
-    const last = this.#last as ClusterTime;
+  estimate(): TimeReport {
+    const last = this.#last as TimeReport;
     const reached = Math.floor(this.#clock.now() + this.#offset);
     return { ...last, reached, ceiling: reached + last.ceiling - last.reached };
   }
@@ -65,7 +65,7 @@ export class ClusterClock {
   }
 
   /** Asks a member for the cluster time. Resolves to a time that was read after this call began, and never to an older reading. */
-  readonly read: () => Promise<ClusterTime> = freshReads(() => this.#read().finally(() => this.#poll()));
+  readonly read: () => Promise<TimeReport> = freshReads(() => this.#read().finally(() => this.#poll()));
 
   /** Calls `onStep` whenever a reading shows that earlier estimates of the time were wrong. Returns a function that removes the listener. */
   follow(onStep: () => void): () => void {
@@ -82,7 +82,7 @@ export class ClusterClock {
     if (this.#followers.size > 0) this.#cancelPoll = this.#clock.after(pollMs, () => void this.read().catch(() => {}));
   }
 
-  async #read(): Promise<ClusterTime> {
+  async #read(): Promise<TimeReport> {
     const askedAt = this.#clock.now();
     const time = await this.#ask();
     if (this.#clock.now() - askedAt > answerMsMax) return this.#read();

@@ -2,7 +2,7 @@ import type { TakeLockOptions } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
-import type { ClusterTime } from './cluster-clock.ts';
+import type { TimeReport } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
 import type { CallParts, JobCall } from './job-call.ts';
 import type { RunPolicy } from './run-arguments.ts';
@@ -95,7 +95,7 @@ export abstract class WorkLoop implements Sleeper {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  readTime(): Promise<ClusterTime> {
+  readTime(): Promise<TimeReport> {
     return abortable(this.#parts.clusterClock.read(), this.ending);
   }
 

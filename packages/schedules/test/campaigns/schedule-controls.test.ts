@@ -187,7 +187,7 @@ for (const kind of kinds) {
     await cluster.list();
     withdrawal.abort();
     await cluster.clock.run(former);
-    const { map } = pluginMap(cluster.node('a').maps as never, reservedNames.schedules.map.name);
+    const { map } = pluginMap(cluster.worker('a').maps, reservedNames.schedules.map.name);
     const [stored] = await cluster.clock.run(map.entries());
     await cluster.clock.run(map.set(stored?.key as string, { ...(stored?.value as object), expression }));
     cluster.step(715_000);
