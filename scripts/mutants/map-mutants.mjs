@@ -220,9 +220,10 @@ const ofExpiry = [
     [
       [
         'H24 the first read after a downtime sees an expired key',
-        '    return this.#admits(table);',
+        '    return this.#admits(table, sparedMs);',
         '    return true;',
       ],
+      ['a read waits for the keys that expire during its wait', 'Math.min(waitedMs, sparedMsMax)', '0'],
       ['H24 the first change after a downtime sees an expired key', 'if (isBehind) return', 'if (false) return'],
       ['H24 a key gets its deadline from the slowest clock', 'this.#time.now()?.ceiling', 'this.#time.now()?.reached'],
     ],

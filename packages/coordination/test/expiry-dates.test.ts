@@ -4,6 +4,7 @@ import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import type { ClusterMaps } from '../src/index.ts';
 import type { FrozenMaps } from '../src/state/table/frozen-maps.ts';
+import { MapTable } from '../src/state/table/map-table.ts';
 import { ClientCluster, collect, entryTypesAt, mapUsers } from './client-cluster.ts';
 
 const epochMs = Date.parse('2027-01-01T00:00:00Z');
@@ -181,3 +182,53 @@ for (const [user, mapsOf] of Object.entries(mapUsers))
     const { config } = user === 'client' ? before : cluster.node('c').maps;
     t.is((await clock.run(config.watch('switch').next())).value?.value, 'off');
   });
+
+for (const delayMs of [5, 150, 300])
+  for (const [user, mapsOf] of Object.entries(mapUsers))
+    test(`dates: a ${user} is answered after a restart while keys keep expiring, with members ${delayMs} ms apart`, async (t) => {
+      const { cluster, clock, start, kill } = await datedCluster();
+      const { stock } = cluster.node('a').maps;
+      const ttls = Array.from({ length: 4_000 }, (_, at) => 10 * (at + 1));
+      await clock.run(Promise.all(ttls.map((ttlMs) => stock.set(`k${ttlMs}`, 1, { ttlMs }))));
+      for (const from of cluster.ids)
+        for (const to of cluster.ids) if (from !== to) cluster.network.link(from, to).set({ delayMs });
+      kill('c');
+      await clock.pass(2_000);
+      await start('c');
+      const { config } = await mapsOf(cluster);
+      const durationOf = async (call: () => Promise<unknown>): Promise<number> => {
+        const calledAt = clock.now;
+        await clock.run(call());
+        return clock.now - calledAt;
+      };
+      const firstMs = await durationOf(() => config.get('x'));
+      t.true(firstMs < 1_000 + 20 * delayMs, `the first read takes ${firstMs} ms`);
+      await clock.pass(2_000);
+      await clock.run(config.get('x'));
+      for (let turn = 0; turn < 10; turn += 1) {
+        await clock.pass(330);
+        const ms = await durationOf(() => config.get('x'));
+        t.true(ms < 50 + 4 * delayMs, `a later read takes ${ms} ms`);
+      }
+    });
+
+test('dates: a member without a majority tells the remaining time of a key after its restart', async (t) => {
+  const { cluster, clock, goDown } = await datedCluster();
+  await clock.run(cluster.node('a').maps.stock.set('k', 1, { ttlMs: 60_000 }));
+  await clock.pass(5_000);
+  await clock.run(cluster.node('a').takeSnapshot());
+  await goDown(35_000, ['a']);
+  const expiry = await clock.run(cluster.node('a').maps.stock.getExpiry('k', { consistency: 'stale' }));
+  const leftMs = expiry?.expiresInMs as number;
+  t.true(leftMs > 19_000 && leftMs < 20_100, `${leftMs} ms`);
+});
+
+test('H41: the maps report format 10 once the deletion of a long prefix has used it', async (t) => {
+  const { cluster, clock, frozen } = await datedCluster();
+  const { stock } = cluster.node('a').maps;
+  await clock.run(Promise.all(Array.from({ length: 1_100 }, (_, at) => stock.set(`k${at}`, 1))));
+  await clock.run(stock.delete({ prefix: 'k' }));
+  const maps = await frozen();
+  t.is(maps.format, 10);
+  t.is(new MapTable(maps).format, 10);
+});

@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { systemClock } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { cases, dataFolder, isVerifying, skipUnless, until } from '@paxakos/testing';
 import test from 'ava';
@@ -66,6 +67,27 @@ test('H1: each reading command needs --stale on a stopped member of several', as
   // These commands read before they change, and must not advise a flag that they lack.
   for (const words of cases(['schedules pause report'], ['map delete config limit', 'map import config -']))
     t.like(await run(words), { code: 6 }, words);
+});
+
+test('H24: a stopped member of several is read although a key has expired that it cannot delete', async (t) => {
+  const [network, members, directory] = [memoryNetwork(), ['a', 'b', 'c'], dataFolder(t)];
+  // By the clock of the commands, the members have run two hours ago.
+  const clock = { ...systemClock, wallNow: () => Date.now() - 7_200_000 };
+  const start = (id: string) =>
+    startService(t, id === 'a' ? directory : dataFolder(t), { members, id, clock, transport: network.transport(id) });
+  const [a] = await Promise.all([start('a'), start('b'), start('c')]);
+  await a.maps.config.set('code', 1, { ttlMs: 3_600_000 });
+  await a.schedules.plan('mail', 'ada');
+  await a.maps.config.set('limit', 1);
+  await a.stop();
+
+  t.like(await get(directory, '/api/map/get', { map: 'config', key: 'code', stale: true }), {
+    item: { expiresInMs: 1 },
+  });
+  for (const words of ['jobs list mail', 'schedules list', 'map limits']) {
+    const { code, err } = await ran(t, [...words.split(' '), '--data', directory, '--stale']);
+    t.is(code, 0, err);
+  }
 });
 
 /** Both codecs write JSON that the default codec can parse. The first wraps each value, as SuperJSON does. The second only has other bytes. */

@@ -14,6 +14,10 @@ import type { KeyExpirer } from './key-expirer.ts';
 
 /** A running cluster deletes a key within this many milliseconds of its expiry, so a call waits only for keys that are later. */
 const lateMsMax = 500;
+/** Deletions that are at most this many milliseconds apart count as a flow. Between distant members, each takes a round trip. */
+const flowMs = 1_000;
+/** A call does not wait for the keys that expire during its wait, unless they are this many milliseconds late, as after a further outage. */
+const sparedMsMax = 5_000;
 /** The interval at which a waiting call looks at the keys, and the limit of its wait, in milliseconds. */
 const lookMs = 20;
 const waitMsMax = 30_000;
@@ -37,7 +41,7 @@ const mayMeetExpiry = (call: BatchCall): boolean =>
  * Holds linearizable reads and changes back while the maps contain keys that should have been deleted, as after a downtime. Only an entry of the log
  * deletes a key, so all members and watches agree on that moment.
  *
- * A read calls `admits` with the table that it sees. If that returns false, it awaits `catchUp`, and reads again. A change awaits `before`, and
+ * A read calls `admits` with the table that it sees. If that returns false, it awaits `catchUp`, and then answers. A change awaits `before`, and
  * then takes its time from `timeOf`. While deletions flow without a break, as when very many keys expire at once, no call waits for them.
  */
 export class ExpiryBarrier {
@@ -45,10 +49,10 @@ export class ExpiryBarrier {
   readonly #expirer: KeyExpirer;
   readonly #time: ExpiryTime;
   /**
-   * For `lateMsMax` after this moment, calls pass without a look at the keys. The moment is kept by both clocks, because the monotonic one stands
+   * Until this moment, calls pass without a look at the keys. The moment is kept by both clocks, because the monotonic one stands
    * still while the machine is suspended.
    */
-  #opened: { readonly at: number; readonly date: number | undefined } | undefined;
+  #openUntil: { readonly at: number; readonly date: number | undefined } | undefined;
   #catchingUp: Promise<void> | undefined;
 
   constructor(host: InternalHost, expirer: KeyExpirer, time: ExpiryTime) {
@@ -56,34 +60,37 @@ export class ExpiryBarrier {
     this.#expirer = expirer;
     this.#time = time;
     host.onEvent('apply', ({ entry }) => {
-      if (entry?.type === 'map/expire' && this.#isOpen) this.#open();
+      if (entry?.type === 'map/expire' && this.#isOpen) this.#open(flowMs);
     });
   }
 
   get #isOpen(): boolean {
-    if (this.#opened === undefined) return false;
-    const { at, date } = this.#opened;
+    if (this.#openUntil === undefined) return false;
+    const { at, date } = this.#openUntil;
     const now = this.#time.now()?.reached;
-    const isSameMoment = now === undefined || date === undefined ? now === date : now < date + lateMsMax;
-    return isSameMoment && this.#time.monotonicNow() < at + lateMsMax;
+    const isSameMoment = now === undefined || date === undefined ? now === date : now < date;
+    return isSameMoment && this.#time.monotonicNow() < at;
   }
 
-  #open(): void {
-    this.#opened = { at: this.#time.monotonicNow(), date: this.#time.now()?.reached };
+  #open(ms: number): void {
+    const date = this.#time.now()?.reached;
+    this.#openUntil = { at: this.#time.monotonicNow() + ms, date: date === undefined ? undefined : date + ms };
   }
 
-  /** Returns true if a linearizable read may answer from this table. */
-  admits(table: MapTable): boolean {
+  /** Returns true if a linearizable read may answer from this table. Keys that have expired in the last `sparedMs` do not count. */
+  admits(table: MapTable, sparedMs = 0): boolean {
     this.#expirer.noteMajority(table);
-    return this.#admits(table);
+    return this.#admits(table, sparedMs);
   }
 
-  #admits(table: MapTable): boolean {
+  #admits(table: MapTable, sparedMs = 0): boolean {
     if (table.lifetimes.size === 0) return true;
     if (this.#lacksTime(table)) return false;
     if (this.#isOpen) return true;
-    if (this.#expirer.hasExpired(table, this.#opened === undefined ? 0 : lateMsMax)) return false;
-    if (this.#expirer.isInTouch) this.#open();
+    const lateMs = this.#openUntil === undefined ? 0 : lateMsMax;
+    if (this.#expirer.hasExpired(table, lateMs + sparedMs)) return false;
+    // After a wait, the next deletion may take as long as those of a flow.
+    if (this.#expirer.isInTouch) this.#open(sparedMs > 0 ? flowMs : lateMsMax);
     return true;
   }
 
@@ -102,9 +109,15 @@ export class ExpiryBarrier {
   async #catchUp(): Promise<void> {
     const host = this.#host;
     const { clock, node, signal } = host;
+    let waitingSince: number | undefined;
+    // In a busy cluster, some key has always just expired. So the wait ends once the keys are gone that had expired at its beginning.
     const look = (state: unknown): 'done' | 'time' | 'keys' => {
       const { maps } = combinedState(state);
-      return this.admits(maps) ? 'done' : this.#lacksTime(maps) ? 'time' : 'keys';
+      const waitedMs = waitingSince === undefined ? 0 : clock.now() - waitingSince;
+      if (this.admits(maps, Math.min(waitedMs, sparedMsMax))) return 'done';
+      if (this.#lacksTime(maps)) return 'time';
+      waitingSince ??= clock.now();
+      return 'keys';
     };
     for (const until = clock.now() + waitMsMax; clock.now() < until; ) {
       const lack = await untilReady(host, () => node.read(look, { consistency: 'linearizable' }));
@@ -125,9 +138,18 @@ export class ExpiryBarrier {
         const wake = (): void => wait.wake();
         // After a failure, the query tries again, until its client withdraws it.
         const wakeLater = (): void => void pause(this.#host.clock, lookMs, this.#host.signal).then(wake);
+        let isHeld = false;
+        let isAdmitted = false;
+        const admit = (): void => {
+          isAdmitted = true;
+          wake();
+        };
         return (state) => {
-          if (this.admits(combinedState(state).maps)) return answer(state);
-          this.catchUp(undefined).then(wake, wakeLater);
+          // Only the first look follows a linearizable read.
+          isAdmitted ||= !isHeld && this.admits(combinedState(state).maps);
+          if (isAdmitted) return answer(state);
+          isHeld = true;
+          this.catchUp(undefined).then(admit, wakeLater);
           return undefined;
         };
       },

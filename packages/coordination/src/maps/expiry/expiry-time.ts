@@ -51,6 +51,11 @@ export class ExpiryTime {
     return this.#host.clock.wallNow === undefined ? undefined : this.#clock.now();
   }
 
+  /** Returns the cluster's time, or else this member's own. It is for display only, and must never delete a key. */
+  estimate(): number | undefined {
+    return this.now()?.reached ?? this.#host.clock.wallNow?.();
+  }
+
   /** Polls the clocks in the background, if the last reading is old. */
   keepFresh(): void {
     const isDue = this.#clock.ageMs >= refreshMs || this.#clock.now() === undefined;

@@ -93,6 +93,8 @@ export class MapTable {
    * such a log.
    */
   #hasChains: boolean;
+  /** The same for format 10, whose deletions with a cursor store nothing new either. */
+  #hasDates: boolean;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = emptyMaps, leases: LeaseTable = new LeaseTable()) {
@@ -105,6 +107,7 @@ export class MapTable {
     this.#lastJobVersion = frozen.lastJobVersion ?? 0;
     this.#gaps = gaps;
     this.#hasChains = frozen.format === chainVersion;
+    this.#hasDates = frozen.format === datesVersion;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
@@ -139,7 +142,7 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
-    if (this.lifetimes.epochMs !== undefined) return datesVersion;
+    if (this.#hasDates) return datesVersion;
     if (this.runs !== undefined) return this.kinds === undefined ? runsVersion : kindsVersion;
     if (this.room.limits !== undefined) return this.room.hasJobQuota ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
@@ -325,6 +328,7 @@ export class MapTable {
     if (version >= jobsVersion) this.room.hasJobQuota = true;
     if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
     if (version >= kindsVersion) this.kinds ??= new JobKinds();
+    if (version >= datesVersion) this.#hasDates = true;
   }
 
   #tick(entry: TickEntry): void {
