@@ -4,8 +4,8 @@ import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
 /**
- * The codes of the problems that `/readyz` reports only as warnings, so the node stays ready. They need no token, because their texts contain only
- * durations, limits, ids, rounds and names of decorations. Even `statesDiffer` is only a warning, because it affects all members at once. If it
+ * The codes of the problems that `/readyz` reports only as warnings, so the node stays ready. They need no token, so their texts may contain only
+ * durations, limits, ids, rounds and names from the code. Even `statesDiffer` is only a warning, because it affects all members at once. If it
  * failed the probe, the whole service would go down, and the restarts that repair the states would stall.
  */
 const warned: ReadonlySet<string> = new Set([
@@ -27,6 +27,12 @@ const warned: ReadonlySet<string> = new Set([
   'migrationFailed',
   'loopEnded',
 ]);
+/** Replaces the messages that name schedules or kinds of jobs. Those names can come from an application's data. */
+const namelessMessages: Readonly<Record<string, string>> = {
+  workOverdue: 'no process takes overdue work',
+  jobsFailed: 'jobs have failed permanently',
+  jobsPaused: 'a kind of job is paused',
+};
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 
 /** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
@@ -69,7 +75,12 @@ async function readiness(call: Call): Promise<ProbeResult> {
         (has('noVotes') && 'needed members answer, but do not vote') ||
         (!isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`),
   } satisfies Record<(typeof readyChecks)[number], string | false>;
-  return { failures, warnings: details.filter(({ code }) => warned.has(code)) };
+  return { failures, warnings: details.filter(({ code }) => warned.has(code)).map(withoutNames) };
+}
+
+function withoutNames(problem: Problem): Problem {
+  const message = namelessMessages[problem.code];
+  return message === undefined ? problem : { ...problem, message, remedy: 'run "paxakos status" for the details' };
 }
 
 function report(

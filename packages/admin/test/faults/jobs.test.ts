@@ -38,6 +38,19 @@ test('jobs: a failed job shows its key and error only with the token, and can be
     t.is((await ask(node, `/api/jobs/list?${query}`)).status, 400, query);
 });
 
+test('jobs: the open probe warns of failed and paused jobs, but names no kind', async (t) => {
+  const node = await startAlone(t);
+  void node.schedules.handle('SECRET mail', () => Promise.reject(new Error('it is down')));
+  await node.schedules.plan('SECRET mail', 'a');
+  await node.schedules.pauseKind('SECRET sms');
+  const { warnings } = await answerWith(node, '/readyz', (json) =>
+    json.warnings?.some(({ code }: { code: string }) => code === 'jobsFailed'),
+  );
+  t.regex(JSON.stringify(warnings), /jobsPaused/);
+  for (const headers of [{}, { accept: 'application/json' }])
+    t.notRegex((await ask(node, '/readyz', undefined, headers)).text, /SECRET/);
+});
+
 test('jobs: a page ends at its limit or at 1 MiB, and the next one continues it', async (t) => {
   const node = await startAlone(t);
   const keys = Array.from({ length: 100 }, (_, at) => `${100 + at}`);
