@@ -19,6 +19,16 @@ export const lockMutants = [
     'if (this.#unfinished.size === 0) onFinished',
     'onFinished',
   ]),
+  ...ofStops('lease-handle', [
+    'H26 a withdrawal with graceMs 0 releases the lock of a holder that goes on',
+    ' || this.#call.graceMs !== undefined',
+    '',
+  ]),
+  ...mutantsOf(
+    `${leaser}/leaser.ts`,
+    [['H26 a restart frees the lock of a holder that has outlasted a stop', 'this.#unfinished.size > 0', 'false']],
+    ['paxakos', 'faults/stopped-holders'],
+  ),
   ...mutantsOf(
     `${leaser}/portable-leases.ts`,
     [

@@ -77,4 +77,16 @@ for (const kind of kinds) {
     );
     t.deepEqual(await clock.run(Promise.all(times)), [4, 2 + durationMs / 1_000]);
   });
+
+  test(`H26 ${kind}: after a withdrawal, a term with graceMs 0 lasts until its function has ended`, async (t) => {
+    const { cluster, elections, sleep } = await lockUser(kind);
+    const { clock } = cluster;
+    const withdrawal = new AbortController();
+    const from = clock.now;
+    void elections.run('x', () => sleep(4_000), { graceMs: 0, signal: withdrawal.signal });
+    await clock.pass(100);
+    withdrawal.abort();
+    const next = cluster.node('b').locks.using('election/x', () => Math.floor((clock.now - from) / 1_000));
+    t.is(await clock.run(next), 4);
+  });
 }

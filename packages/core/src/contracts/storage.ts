@@ -39,6 +39,8 @@ export interface StorageHolders {
    * The proof concerns only the holder with this id. An earlier holder may still run, on the original from which this storage was copied.
    */
   readonly ended: string | undefined;
+  /** Called before `close` if the process may still work under a lock. The call of `close` then proves nothing, but the end of the process does. */
+  noteUnfinishedWork?(): void;
 }
 
 /**

@@ -110,10 +110,10 @@ export class ClaimFile {
   }
 
   /** Releases the claim by emptying its file, which works even on a full disk. Then tries to record in the file which process has released it. */
-  async release(): Promise<void> {
+  async release(hasUnfinishedWork: boolean): Promise<void> {
     try {
       await ftruncate(this.#descriptor);
-      await this.#noteRelease().catch(() => {});
+      await this.#noteRelease(hasUnfinishedWork).catch(() => {});
     } catch (error) {
       ignoreAbsence(error);
     } finally {
@@ -121,9 +121,9 @@ export class ClaimFile {
     }
   }
 
-  async #noteRelease(): Promise<void> {
+  async #noteRelease(hasUnfinishedWork: boolean): Promise<void> {
     const stats = await fstat(this.#descriptor);
-    await write(this.#descriptor, [Buffer.from(encodeRelease(this.#claimant, stats))], 0);
+    await write(this.#descriptor, [Buffer.from(encodeRelease(this.#claimant, stats, hasUnfinishedWork))], 0);
   }
 }
 

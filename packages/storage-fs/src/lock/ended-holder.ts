@@ -1,11 +1,14 @@
 import { type FileStats, lstat } from '../files/file-calls.ts';
 import type { Claimant } from './claimant.ts';
+import { exists } from './liveness-of.ts';
 
 /** The content of a released claim. It has no `id`, so no version of this package mistakes it for a valid claim. */
 interface Release extends Pick<Claimant, 'boot' | 'formats' | 'inode'> {
   readonly released: string;
   /** The identity of the claim file (see `fileIdOf`). */
   readonly file: string;
+  /** Set if the holder's process had unfinished work. The holder has then ended only once that process has. */
+  readonly working?: Pick<Claimant, 'pid' | 'pidSpace'>;
 }
 
 /**
@@ -16,14 +19,17 @@ export function fileIdOf({ dev, ino, birthtimeNs }: FileStats): string {
   return birthtimeNs === 0n ? '' : `${dev}:${ino}:${birthtimeNs}`;
 }
 
-export function encodeRelease({ id, boot, formats, inode }: Claimant, claim: FileStats): string {
-  return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim), formats } satisfies Release)}\n`;
+export function encodeRelease(holder: Claimant, claim: FileStats, hasUnfinishedWork: boolean): string {
+  const { id, boot, formats, inode, pid, pidSpace = '' } = holder;
+  const work = hasUnfinishedWork && { working: { pid, pidSpace } };
+  return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim), formats, ...work } satisfies Release)}\n`;
 }
 
 /** Resolves to the id of the holder that has released the claim at `path`, unless the file is a copy or was restored. */
 export async function releasedHolder(path: string, text: string, self: Claimant): Promise<string | undefined> {
   try {
     const release = JSON.parse(text) as Release;
+    if (mayStillWork(release, self)) return undefined;
     const stats = await lstat(path);
     // A restore that overwrites the file in place sets its mtime back, so that mtime and ctime differ.
     const isOriginal = isSameFile(release.file, stats) && stats.ctimeNs === stats.mtimeNs;
@@ -37,6 +43,11 @@ export async function releasedHolder(path: string, text: string, self: Claimant)
 export async function deadHolder(path: string, holder: Claimant, self: Claimant): Promise<string | undefined> {
   const stats = await lstat(path).catch(() => undefined);
   return stats !== undefined && isSameFile(holder.socketFile, stats) && isHere(holder, self) ? holder.id : undefined;
+}
+
+function mayStillWork({ working }: Release, { pidSpace }: Claimant): boolean {
+  // A PID means nothing outside its namespace.
+  return working !== undefined && (!pidSpace || working.pidSpace !== pidSpace || exists(working.pid));
 }
 
 function isSameFile(id: string | undefined, stats: FileStats): boolean {

@@ -188,8 +188,8 @@ export class LeaseHandle implements Lease {
     if (holdMsMax < Number.POSITIVE_INFINITY)
       this.#cancelLimit = this.#session.clock.after(holdMsMax, () => this.#session.cutShort(this, leaseEnds.overdue));
     if (endSignal === undefined) return;
-    // Without a grace period, the abort of `endSignal` is the holder's way to release the lease.
-    const late = this.hasGrace ? 'expire' : 'release';
+    // If the call says nothing about a grace period, the abort of `endSignal` is the holder's way to release the lease.
+    const late = this.hasGrace || this.#call.graceMs !== undefined ? 'expire' : 'release';
     const end = (): void =>
       void this.#windDown({ ...leaseEnds.withdrawn, cause: endSignal.reason }, this.graceMs, late);
     this.#unwatch = whenAborted(endSignal, end);
