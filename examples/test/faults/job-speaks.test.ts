@@ -106,11 +106,11 @@ for (const [mistake, { edit, cause }] of casesOf(mistakes, 'never starts', 'has 
     }
   });
 
-test('job sample: warns if the variable for its storage is not set', async (t) => {
+test('job sample: is refused if the variable for its storage is not set', async (t) => {
   const a = await (await jobs(t))('a', [/storage: .*/, 'storage: process.env.PAXAKOS_TEST_UNSET,']);
-  await a.start();
-  await until('a warning', () => a.err.endsWith('\n'));
-  t.regex(a.err, /^paxakos warn \[a\] .*no storage.*Set the storage option/);
+  void a.start();
+  await until('the refusal', () => a.err.includes('PAXAKOS_INVALID'));
+  t.regex(a.err, /InvalidError: storage .*false/);
 });
 
 test.serial(
