@@ -62,7 +62,7 @@ export function raisePeerRanges(before, workspace = root, archive = previousPath
     const packages = publicPackagesOf(workspace);
     const raised = packages.filter(({ manifest }) => manifest.version !== before.get(manifest.name));
     for (const own of raised) {
-      const { name, peerDependencies: ranges = {} } = own.manifest;
+      const { peerDependencies: ranges = {} } = own.manifest;
       for (const { manifest: peer } of packages.filter(({ manifest }) => manifest.name in ranges)) {
         const from = startOf(ranges[peer.name]);
         if (from === peer.version) continue;
