@@ -231,7 +231,10 @@ const ofExpiry = [
   ),
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling']],
+    [
+      ['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling'],
+      ['a follower that deletes expired keys stays late', "status === 'following' && this.#hasTakenOver", 'false'],
+    ],
     dates,
   ),
   ...mutantsOf(
@@ -268,7 +271,7 @@ const ofExpiry = [
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
     [
-      ['H25 a restart resets the time to live', 'this.#logClockOf(table, now) - lateMs, countMax', '0, countMax'],
+      ['H25 a restart resets the time to live', 'inLog - lateMs, countMax', '0, countMax'],
       ['P14 idle maps append ticks', 'table.lifetimes.size === 0 || ', ''],
     ],
     expiry,

@@ -5,7 +5,7 @@ import test from 'ava';
 import type { ClusterMaps } from '../src/index.ts';
 import type { FrozenMaps } from '../src/state/table/frozen-maps.ts';
 import { MapTable } from '../src/state/table/map-table.ts';
-import { ClientCluster, collect, entryTypesAt, mapUsers } from './client-cluster.ts';
+import { add, ClientCluster, collect, entryTypesAt, mapUsers } from './client-cluster.ts';
 
 const epochMs = Date.parse('2027-01-01T00:00:00Z');
 const hourMs = 3_600_000;
@@ -231,4 +231,22 @@ test('H41: the maps report format 10 once the deletion of a long prefix has used
   const maps = await frozen();
   t.is(maps.format, 10);
   t.is(new MapTable(maps).format, 10);
+});
+
+test('dates: reads do not wait for the deletions if the leader runs without maps', async (t) => {
+  const { cluster, clock } = await datedCluster({}, { a: { flags: { maps: false } }, b: { flags: { maps: false } } });
+  await clock.run(cluster.node('a').append(add(1), { leadership: 'acquire' }));
+  const { stock } = cluster.node('c').maps;
+  const ttls = Array.from({ length: 600 }, (_, at) => 100 * (at + 1));
+  await clock.run(Promise.all(ttls.map((ttlMs) => stock.set(`k${ttlMs}`, 1, { ttlMs }))));
+  await clock.pass(10_000);
+  // The first read after a start waits for each key that has expired, however recently.
+  await clock.run(stock.get('x'));
+  for (let turn = 0; turn < 20; turn += 1) {
+    await clock.pass(700);
+    const calledAt = clock.now;
+    await clock.run(stock.get('x'));
+    t.true(clock.now - calledAt < 100, `${clock.now - calledAt} ms`);
+  }
+  t.is(cluster.node('c').status, 'following');
 });
