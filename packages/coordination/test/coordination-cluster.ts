@@ -1,5 +1,5 @@
+import type { EntryOf } from '@paxakos/core';
 import { createNode, defineDecoration, type NodeOptions, type PaxakosEvent, type PaxakosNode } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { RunningCluster } from '@paxakos/testing';
 import {

@@ -1,5 +1,5 @@
+import type { Starting } from '@paxakos/core';
 import { createNode, type PaxakosEvent, type Tuning } from '@paxakos/core';
-import type { Starting } from '@paxakos/core/internal';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import type { Logger } from '@paxakos/logging';
 import {

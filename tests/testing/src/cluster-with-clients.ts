@@ -1,5 +1,6 @@
 import type {
   AnyState,
+  EntryOf,
   LogEntry,
   Member,
   NodeOptions,
@@ -8,7 +9,6 @@ import type {
   Storage,
   Transport,
 } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { RunningCluster } from './running-cluster.ts';
 import type { NodeClock } from './test-clock.ts';

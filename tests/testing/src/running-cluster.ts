@@ -1,5 +1,13 @@
-import type { AnyState, Member, NodeOptions, PaxakosEvent, PaxakosNode, Snapshot, Transport } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
+import type {
+  AnyState,
+  EntryOf,
+  Member,
+  NodeOptions,
+  PaxakosEvent,
+  PaxakosNode,
+  Snapshot,
+  Transport,
+} from '@paxakos/core';
 import { type MemoryNetwork, memoryNetwork } from '@paxakos/core/memory';
 import { seeded } from './seeded.ts';
 import { type NodeClock, TestClock } from './test-clock.ts';

@@ -1,9 +1,9 @@
 // Goal: a cluster with sealed frames starts, appends, loses a node and changes its keys. Method: real nodes on the in-memory
 // network. A restarted node begins with its final snapshot.
 
+import type { Starting } from '@paxakos/core';
 import { applyWith, createNode, type LogEntry, type PaxakosNode, type State } from '@paxakos/core';
 import type { TransportTrouble } from '@paxakos/core/contracts';
-import type { Starting } from '@paxakos/core/internal';
 import { type MemoryNetwork, memoryNetwork } from '@paxakos/core/memory';
 import test from 'ava';
 import {

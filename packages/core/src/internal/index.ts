@@ -19,7 +19,7 @@ export type { IncarnationId } from '../contracts/numbers.ts';
 export type { Pace } from '../contracts/pace.ts';
 export { placeOf } from '../contracts/place-of.ts';
 export { recoveryAdvice } from '../contracts/recovery-advice.ts';
-export type { EntryOf, Starting } from '../node/runtime/node-options.ts';
+
 export { type FakeClock, fakeTime } from '../platform/fake-time.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';
 export { fieldOf } from '../plugin-kit/thrown-fields.ts';

@@ -1,3 +1,4 @@
+import type { Starting } from '@paxakos/core';
 import {
   createNode,
   type DecorationHost,
@@ -7,7 +8,6 @@ import {
   type PaxakosNode,
   type Storage,
 } from '@paxakos/core';
-import type { Starting } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { noteEvents, RunningCluster } from '@paxakos/testing';
 import { type CatchUp, type CatchUpOptions, catchUp } from '../src/index.ts';

@@ -1,3 +1,4 @@
+import type { Starting } from '@paxakos/core';
 import {
   type Codec,
   createNode,
@@ -7,7 +8,6 @@ import {
   type PaxakosEvent,
   type PaxakosNode,
 } from '@paxakos/core';
-import type { Starting } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { noteEvents, RunningCluster, type TestDisk } from '@paxakos/testing';
 import { type Check, type Verify, type VerifyOptions, verify } from '../src/index.ts';

@@ -1,8 +1,7 @@
 import type { Authorize } from '@paxakos/client';
 import type { MapsOptions, VersionLayers } from '@paxakos/coordination';
 import type { ClientRecipe, MapInputs, QueryFunctions, UnknownQueries } from '@paxakos/coordination/internal';
-import type { AnyLogEntry, AnyState, Codec, NodeOptions, StateFactory, Transport } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
+import type { AnyLogEntry, AnyState, Codec, EntryOf, NodeOptions, StateFactory, Transport } from '@paxakos/core';
 import type { EntrySchemas } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
 

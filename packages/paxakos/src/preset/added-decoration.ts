@@ -1,5 +1,4 @@
-import type { AnyState, Decoration, Needs, ReadsState } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
+import type { AnyState, Decoration, EntryOf, Needs, ReadsState } from '@paxakos/core';
 
 /** A decoration in the option `decorations`, for a node with the state `S`. It may have any API, and may depend on any other decorations. */
 export interface AddedDecoration<S extends AnyState>

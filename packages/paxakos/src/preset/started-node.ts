@@ -1,7 +1,6 @@
 import type { QueryCalls } from '@paxakos/coordination';
 import type { MemberVersionApi } from '@paxakos/coordination/internal';
-import type { AnyState, PaxakosNode } from '@paxakos/core';
-import type { EntryOf } from '@paxakos/core/internal';
+import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
 import type { Queried } from '../member/member-definition.ts';
 import type { AddedApis } from './added-decoration.ts';
 import type { CoordinationApis, ImpliedLocks, PresenceApi, SchedulesApi, StateOf } from './coordination-apis.ts';

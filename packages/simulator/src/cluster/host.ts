@@ -1,3 +1,4 @@
+import type { Starting } from '@paxakos/core';
 import { type AnyState, createNode, IdentityError, isPaxakosError } from '@paxakos/core';
 import {
   type CoordNum,
@@ -8,7 +9,6 @@ import {
   type RoundNum,
   type Storage,
 } from '@paxakos/core/contracts';
-import type { Starting } from '@paxakos/core/internal';
 import { decodeImage } from '@paxakos/core/internal/formats';
 import { volatileStorage } from '@paxakos/core/memory';
 import { fsStorageOver } from '@paxakos/storage-fs/internal/file-system';
