@@ -16,8 +16,10 @@ type LineFields = Readonly<Record<string, unknown>>;
  * to live above it is probably a date.
  */
 const dateMsMin = 1e12;
-/** A time to live from `dateMsMin` up to this date in 2049 counts as a date, unless it is a whole number of years. `map.set` refuses such a time. */
+/** A time to live from `dateMsMin` up to this date in 2049 counts as a date, unless it is a whole number of years. */
 const dateMsMax = 2.5e12;
+/** `map.set` refuses only the dates after this one, in 2023. */
+const refusedAboveMs = 1.7e12;
 const yearMs = 365 * 86_400_000;
 /** ISO 8601 with a time zone, also as PostgreSQL and Python write it. */
 const isoDate = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:Z|([+-]\d\d)(?::?(\d\d))?)$/;
@@ -45,7 +47,7 @@ export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: bool
   if (deadline === undefined) return ttlMs;
   const ms = restartsTtl && ttlMs !== undefined ? ttlMs : Math.min(ttlMs ?? longMsMax, deadline - Date.now());
   // The date of the line proves that the key is meant to last for decades, so its time gets a form that `map.set` accepts.
-  return looksLikeDate(ms) ? Math.ceil(ms / yearMs) * yearMs : ms;
+  return ms > refusedAboveMs && looksLikeDate(ms) ? Math.ceil(ms / yearMs) * yearMs : ms;
 }
 
 function ttlMsOf(fields: LineFields, line: number): number | undefined {
