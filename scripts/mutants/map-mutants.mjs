@@ -223,7 +223,7 @@ const ofExpiry = [
         '    return this.#admits(table, sparedMs);',
         '    return true;',
       ],
-      ['a read waits for the keys that expire during its wait', 'Math.min(waitedMs, sparedMsMax)', '0'],
+      ['H25 a read waits for the keys that expire during its wait', 'Math.min(waitedMs, sparedMsMax)', '0'],
       ['H24 the first change after a downtime sees an expired key', 'if (isBehind) return', 'if (false) return'],
       ['H24 a key gets its deadline from the slowest clock', 'this.#time.now()?.ceiling', 'this.#time.now()?.reached'],
     ],
@@ -233,7 +233,7 @@ const ofExpiry = [
     `${maps}/expiry/key-expirer.ts`,
     [
       ['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling'],
-      ['a follower that deletes expired keys stays late', "status === 'following' && this.#hasTakenOver", 'false'],
+      ['H25 a follower that deletes expired keys stays late', "status === 'following' && this.#hasTakenOver", 'false'],
     ],
     dates,
   ),

@@ -9,7 +9,7 @@ import { TicketQueue } from '../src/ticket-queue.ts';
 
 function newQueue(): TicketQueue {
   let since = 0;
-  return new TicketQueue(new TestClock(), async () => new TicketIssuer(Math.random, ++since, true));
+  return new TicketQueue(new TestClock().view(), async () => new TicketIssuer(Math.random, ++since, true));
 }
 
 test('H51 TicketQueue: an expired ticket is replaced once, and only if it was certainly unused', async (t) => {
