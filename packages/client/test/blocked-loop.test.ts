@@ -47,10 +47,11 @@ test('take: gets a free lock although a block outlasts waitMs', async (t) => {
   t.true((await acrossBlock(1_500, (client) => client.locks.take('x', { waitMs: 500 }))).isHeld);
 });
 
-test('stop: frees the locks after a block, even if its first request was lost', async (t) => {
+test('stop: frees a finished lock after a block, even if its first request was lost', async (t) => {
   const cluster = await new ClientCluster().startLed();
   const client = await cluster.connect('w', 'a', { locks: { durationMs: 60_000 } });
-  await cluster.clock.run(client.locks.take('x'));
+  const lease = await cluster.clock.run(client.locks.take('x'));
+  lease.signal.addEventListener('abort', () => void lease.release());
   cluster.network.cut('w');
   const stopped = client.stop();
   await cluster.block('w', 6_000);

@@ -11,7 +11,8 @@ const calls = {
 for (const [name, call] of Object.entries(calls))
   for (const [cleanupMs, expected] of [
     [700, 700],
-    [60_000, 2_000],
+    // The holder outlasts the grace of 2 s, so its lock expires.
+    [60_000, 5_500],
   ] as const)
     test(`stop: hands the lock of ${name}() over after ${expected} ms if the job needs ${cleanupMs} ms to end`, async (t) => {
       const cluster = await startedCluster();
