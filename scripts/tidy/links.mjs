@@ -15,7 +15,7 @@ export const slugOf = (heading) =>
     .replaceAll(' ', '-');
 
 /** Returns the anchors in a Markdown text, from its headings and from `<a id="…">`. */
-export function anchorsOf(text) {
+function anchorsOf(text) {
   const anchors = new Set([...text.matchAll(/<a id="([^"]+)">/g)].map(([, id]) => id));
   const times = new Map();
   for (const [, heading] of withoutFences(text).matchAll(/^#{1,6} +(.+)$/gm)) {

@@ -122,7 +122,7 @@ for (const [what, errorOf] of Object.entries(setbacks))
 
 test.serial('attempts: a member serves what a client of 0.10.2 sends until it has learnt the formats', async (t) => {
   const { cluster, clock, client, failures, attempts } = await failing();
-  const { send: original } = MemberBus.prototype;
+  const original = Reflect.get(MemberBus.prototype, 'send');
   // Such a client asks for no single attempt, does not mark its watches, and sends no receipt.
   const send = mock.method(
     MemberBus.prototype,

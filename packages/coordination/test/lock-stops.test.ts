@@ -57,7 +57,7 @@ for (const kind of kinds) {
       void user.locks.take('election/awaited').catch(() => {});
       void user.sleep(2_500).then(() => awaited.release());
       const [slow = 0, done = 0, other = 0] = await handOverMs(user, ['slow', 'done', 'awaited']);
-      t.true(slow >= durationMs && done >= 1_999 && done < 2_300 && other < 3_500, `${[slow, done, other]} ms`);
+      t.true(slow >= durationMs && done >= 1_999 && done < 2_300 && other < 3_500, `${[slow, done, other].join()} ms`);
     });
   }
 

@@ -11,7 +11,7 @@ import { fsStorage } from '../src/index.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 /** Resolves to the trouble that a storage reports. `meanwhile` runs while it holds the directory. */
-async function visit(directory: string, meanwhile = (_: Storage): unknown => undefined): Promise<string> {
+async function visit(directory: string, meanwhile: (storage: Storage) => unknown = () => {}): Promise<string> {
   const storage = fsStorage({ directory, segmentBytes: 4_096 });
   const { isCopy } = await storage.open();
   const found: string[] = [];

@@ -5,7 +5,7 @@ import { command } from './member-conflicts.ts';
 
 /** Returns the problem that a change waits for members; `undefined` if none does. */
 export function heldChange({
-  awaitedMembers = [],
+  awaitedMembers,
   node,
 }: Pick<InternalHost, 'awaitedMembers' | 'node'>): Problem | undefined {
   if (awaitedMembers.length === 0) return undefined;

@@ -1,7 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HoldLine, RenewAnswer } from '@paxakos/admin';
-import type { HoldIdRequest } from '@paxakos/admin/internal';
+import type { HoldIdRequest, HoldLine, RenewAnswer } from '@paxakos/admin';
 import type { AdminClient } from '../cluster/admin-client.ts';
 import type { CommandError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';

@@ -54,15 +54,7 @@ export function callerIn(enclosing: readonly EnclosingLock[], call: string): Lea
   return { within: enclosing.map(({ lock }) => lock), isTraced, call };
 }
 
-/**
- * Calls the job of a lock that a recipe has taken with `take`. If the process stops, the calls that this job makes keep working until the grace
- * period ends.
- */
-export function runJobOf<Result>(lock: Lease, job: () => Result | Promise<Result>): Promise<Result> {
-  return runEnclosed(lock, lock, 1, job);
-}
-
-/** Works like `runJobOf`, for the run of a planned job. */
+/** Calls the handler of a planned job. If the process stops, the calls that the handler makes keep working until the grace period ends. */
 export function runPlannedJob<Result>(
   lock: Lease,
   run: EnclosingRun | undefined,

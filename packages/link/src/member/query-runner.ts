@@ -13,7 +13,7 @@ import { RunningQuery, type Served } from './running-query.ts';
  * A client asks this service for a recent round. Every client may do that. With the request `'problems'`, it also gets the problems that the
  * decorations of this member have found.
  */
-const roundService = ({ problems = new Set() }: InternalHost): ClientService => ({
+const roundService = ({ problems }: InternalHost): ClientService => ({
   prepare: (request) => () => (request === 'problems' ? [...problems].flatMap((find) => find() ?? []) : null),
   isAffectedBy: () => false,
   authorize: async (request) => request,

@@ -71,7 +71,11 @@ for (const entrance of ['startNode', 'startReplica'])
               id: 'a',
               transport: `tcp+unix://${dirname(storage)}`,
             });
-      return await step(node as Member).finally(() => node.stop());
+      try {
+        return await step(node as Member);
+      } finally {
+        await node.stop();
+      }
     };
     await run();
     copy(storage, `${storage}.copy`);

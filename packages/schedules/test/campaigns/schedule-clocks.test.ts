@@ -97,7 +97,7 @@ for (const fromSecond of [0, 20])
     await cluster.passTo(20);
     cluster.skews.set('c', 2 * hourMs);
     await cluster.passTo(45);
-    t.notRegex(`${await problemsOf('c')} ${cluster.warnings}`, /overdue/);
+    t.notRegex(`${await problemsOf('c')} ${cluster.warnings.join()}`, /overdue/);
     t.like(await cluster.clock.run(cluster.worker('c').schedules.jobKinds()), [{ due: 0, isOverdue: false }]);
     await cluster.clock.run(cluster.worker('a').schedules.plan('late', 'untaken', { at: dateAt(-100) }));
     await cluster.passTo(65);

@@ -36,7 +36,7 @@ function lastRun(last: RunResult, runs: readonly RunResult[]): Content {
   ];
 }
 
-function nextRun({ blockedTicks = 0, isPaused, nextAt }: ScheduleStatus): Content {
+function nextRun({ blockedTicks, isPaused, nextAt }: ScheduleStatus): Content {
   if (isPaused) return chip('paused', 'warn');
   if (nextAt === null) return soft('never');
   const leftMs = Date.parse(nextAt) - Date.now();

@@ -60,7 +60,7 @@ function identityOf(member: MemberOptions): { readonly self: NodeInfo; readonly 
     id,
     members = [],
     cluster = 'paxakos',
-  } = cleanNames(member as { id: string; members: NodeInfo[]; cluster?: string });
+  } = cleanNames(member as { id: string; members?: NodeInfo[]; cluster?: string });
   const address = member.address ?? members.find((each) => each.id === id)?.address;
   return { self: { id, ...(address !== undefined && { address }) }, cluster };
 }
