@@ -93,10 +93,11 @@ const calls: Record<string, Call> = {
   'schedules.jobKinds': ({ schedules }) => schedules.jobKinds(),
 };
 
-/** No declaration has these methods, except for `countEvictions`, which needs no right. */
+/** No declaration has these methods, except for `countEvictions` and `getClusterTime`, which need no right. */
 const internal = [
   'maps.config.countEvictions',
   'maps.config.deferred',
+  'maps.config.getClusterTime',
   'maps.config.operated',
   'presence.leaveAll',
   'schedules.withJobs',
