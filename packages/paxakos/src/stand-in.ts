@@ -50,6 +50,8 @@ interface Combined {
   readonly raisedIn: string | undefined;
 }
 
+interface StoredContent extends StandInContent, Pick<Combined, 'raisedIn'> {}
+
 const pollMs = 10;
 /** The timeout for founding, in milliseconds. A founder that is already bound to a founding with other nodes would wait for ever. */
 const foundingMsMax = 5_000;
@@ -76,14 +78,15 @@ const sharedMember = defineInternalDecoration()({
 export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   let host!: InternalHost;
   let isJustRestored = false;
+  let stored: StoredContent | undefined;
   const isSole = (): boolean => {
     const all = [host.node.members.all, ...host.openRounds().clusters.map(({ members }) => members)].flat();
     return host.node.clusterId !== undefined && all.every(({ id }) => id === host.node.id);
   };
   const install = async (given: InternalHost): Promise<object> => {
     host = given;
-    const raisedIn = await host.node.read((state) => (state as Combined).raisedIn, stale).catch(() => undefined);
-    isJustRestored = host.restoredRound !== undefined && raisedIn !== host.node.clusterId;
+    stored = await host.node.read(storedContentOf, stale).catch(() => undefined);
+    isJustRestored = host.restoredRound !== undefined && stored?.raisedIn !== host.node.clusterId;
     host.aroundRead((next) => (fn, how) => next(fn, isSole() ? how : stale));
     return {};
   };
@@ -94,6 +97,8 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   // After a crash, a sole member must still commit its last entries, which a linearizable read triggers. Stop waiting if one of these
   // entries adds a member, because that member will never answer.
   let latest: StandIn['content'] | undefined;
+  const contentOf = (state: unknown): StandInContent =>
+    serviceContentOf(state, isJustRestored || options.hasBackup ? undefined : stored);
   const keep = (content: StandIn['content']): void => {
     latest = content;
   };
@@ -108,9 +113,17 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   };
 }
 
-function contentOf(state: unknown): StandInContent {
-  const { isOwnUsed, leases, maps } = state as Combined;
-  return { hasMaps: maps.version + maps.lastJobVersion > 0, hasLocks: leases.freeze().last > 0, hasOwn: isOwnUsed };
+function storedContentOf(state: unknown): StoredContent {
+  const { isOwnUsed, leases, maps, raisedIn } = state as Combined;
+  const hasMaps = maps.version + maps.lastJobVersion > 0;
+  return { hasMaps, hasLocks: leases.freeze().last > 0, hasOwn: isOwnUsed, raisedIn };
+}
+
+/** On a copied directory, the stand-in itself raises the tokens and versions. That must not pass for proof that the service has locks or maps. */
+function serviceContentOf(state: unknown, atStart: StoredContent | undefined): StandInContent {
+  const present = storedContentOf(state);
+  if (atStart === undefined || atStart.raisedIn === present.raisedIn) return present;
+  return { ...atStart, hasOwn: present.hasOwn };
 }
 
 async function until(isOver: () => boolean): Promise<void> {
