@@ -1,4 +1,5 @@
-import type { Entry, Rejoin } from '@paxakos/core/internal';
+import type { Entry } from '@paxakos/core/contracts';
+import type { Rejoin } from '@paxakos/core/internal';
 import type { SystemEntries } from '@paxakos/core/internal/protocol';
 
 const encoder = new TextEncoder();

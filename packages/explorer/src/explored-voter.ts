@@ -1,5 +1,4 @@
-import type { CoordNum, RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { CoordNum, Entry, RoundNum } from '@paxakos/core/contracts';
 import type { EncodedCandidateVote, EncodedProposalVote, VoterHooks } from '@paxakos/core/internal/protocol';
 import { textOf } from './entry-of.ts';
 import type { ExploredWorld } from './explored-world.ts';

@@ -1,5 +1,5 @@
-import type { ClusterId, LifeId, Message, NodeId, NodeInfo, Proposal, Sender } from '@paxakos/core/contracts';
-import type { Entry, IncarnationId } from '@paxakos/core/internal';
+import type { ClusterId, Entry, LifeId, Message, NodeId, NodeInfo, Proposal, Sender } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import {
   type DurableRecord,
   type Effect,

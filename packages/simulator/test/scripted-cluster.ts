@@ -1,5 +1,4 @@
-import type { AnyLogEntry, CoordNum, Founding, Message, PaxakosEvent } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { AnyLogEntry, CoordNum, Entry, Founding, Message, PaxakosEvent } from '@paxakos/core/contracts';
 import type { DurableRecord, SnapshotImage } from '@paxakos/core/internal/protocol';
 import { checkersFor } from '../src/checkers/checkers-for.ts';
 import { Life } from '../src/engine/life.ts';

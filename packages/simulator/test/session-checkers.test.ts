@@ -1,8 +1,7 @@
 // Goal: the checkers accept a copy of an entry whose ticket was used, and detect each way of mishandling it. Method: scripted
 // observations, and the model of sessions on its own.
 
-import type { SessionTicket } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry, SessionTicket } from '@paxakos/core/contracts';
 import { writeTicket } from '@paxakos/core/internal';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
 import test from 'ava';

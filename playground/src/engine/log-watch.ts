@@ -1,5 +1,5 @@
 import { jsonCodec, type RoundRange } from '@paxakos/core';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry } from '@paxakos/core/contracts';
 import { payloadOf } from '@paxakos/core/internal/formats';
 import type { Observation } from '@paxakos/simulator/internal/browser';
 import type { EntryView, LogView } from './view.ts';

@@ -1,7 +1,7 @@
 // Detects a log that another codec has written. A codec such as SuperJSON writes valid JSON, so decoding does not fail. But the state would
 // ignore each entry as malformed, and a command would show empty maps.
 import { type Codec, jsonCodec } from '@paxakos/core';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, payloadOf, typeOf } from '@paxakos/core/internal/formats';
 import { showText } from '@paxakos/settings';
 

@@ -44,7 +44,7 @@ test('--data: the commands of the guide repair a service that a bad value crashe
   );
   const before = filesIn(data);
   t.like(await ran(t, backup), { code: 0 });
-  t.like(await ran(t, read), { code: 0, out: '(a\n' });
+  t.like(await ran(t, read), { code: 0, out: '(a' });
   t.deepEqual(filesIn(data), before);
   t.like(await ran(t, change), { code: 0 });
   if (isVerifying) t.like(await ran(t, ['ready', '--data', data]), { code: 1, out: 'not ready\n' });

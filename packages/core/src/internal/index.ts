@@ -14,7 +14,6 @@ export { defineInternalDecoration, type InternalHost, internalHost } from '../co
 export type { EntryOfType } from '../contracts/log-entry.ts';
 export type { LoggedEntry } from '../contracts/logged-entry.ts';
 export type { MemberChange, Rejoin } from '../contracts/member-change.ts';
-export type { Entry } from '../contracts/message.ts';
 export type { IncarnationId } from '../contracts/numbers.ts';
 export type { Pace } from '../contracts/pace.ts';
 export { placeOf } from '../contracts/place-of.ts';

@@ -2,7 +2,7 @@
 // entry is committed is stored up to 50 ms late, so that replay can miss the last acknowledged entries. The node applies those entries only after it
 // has written to its log, when it is too late to refuse the start.
 import type { AnyState, RoundNum, Storage, StorageError, StoredSnapshot } from '@paxakos/core';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, openSnapshot, payloadOf, thawState, typeOf } from '@paxakos/core/internal/formats';
 import type { Journal } from './journal.ts';
 import { outcomeWidth } from './journal-format.ts';

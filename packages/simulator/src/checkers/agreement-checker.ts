@@ -1,8 +1,7 @@
 // Agreement: the committed entry of a round never changes. If two nodes report a committed entry for the same round, both entries
 // are identical. No two majorities of a round's voters accept different entries in that round. Once a majority has accepted an
 // entry, every proposal for the same round with a greater coordination number contains this entry.
-import type { CoordNum, Message, RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { CoordNum, Entry, Message, RoundNum } from '@paxakos/core/contracts';
 import { compareCoordNums, type DurableRecord } from '@paxakos/core/internal/protocol';
 import { textOf } from '../observe/describe.ts';
 import { type InferredLog, nameOf, sameEntry } from '../observe/inferred-log.ts';

@@ -1,8 +1,7 @@
 // Memory: a node's queues stay bounded, even if its disk, its links or its state are slow. The checker measures the queues from outside, by
 // adding up entry and frame sizes.
 
-import type { PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
 import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { linkQueueBytesMax } from '../engine/simulated-link.ts';

@@ -1,7 +1,6 @@
 // One value: in each round, a coordination number stands for only one entry (P4). This also holds for records that are read from a storage. Each
 // number contains the id of one run of a process (a life), and only that run may use the number (H69).
-import type { CoordNum, RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { CoordNum, Entry, RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import { textOf } from '../observe/describe.ts';
 import { type InferredLog, nameOf, sameEntry } from '../observe/inferred-log.ts';

@@ -1,8 +1,7 @@
 // Quorum: a node reports an entry as committed only if a majority of the round's cluster has durably accepted this entry under
 // one coordination number. Each member counts once, under its incarnation in the log (P6, P7).
 
-import type { RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { Entry, RoundNum } from '@paxakos/core/contracts';
 import { textOf } from '../observe/describe.ts';
 import { type InferredLog, nameOf, sameEntry } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';

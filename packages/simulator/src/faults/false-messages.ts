@@ -1,5 +1,5 @@
-import type { CoordNum, Founding, LifeId, Message, RoundNum } from '@paxakos/core/contracts';
-import type { Entry, IncarnationId } from '@paxakos/core/internal';
+import type { CoordNum, Entry, Founding, LifeId, Message, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 
 /** The facts that a stranger can learn from the bus. */

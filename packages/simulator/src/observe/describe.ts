@@ -1,5 +1,4 @@
-import type { CoordNum, Member, RoundNum } from '@paxakos/core/contracts';
-import type { Entry } from '@paxakos/core/internal';
+import type { CoordNum, Entry, Member, RoundNum } from '@paxakos/core/contracts';
 
 /** Formats a coordination number compactly: the counter, the node, and the first digits of the life. */
 export function describeNumber({ counter, life, node }: CoordNum): string {

@@ -1,5 +1,5 @@
-import type { CoordNum, Founding, Message, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
-import type { Entry, IncarnationId } from '@paxakos/core/internal';
+import type { CoordNum, Entry, Founding, Message, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import type { DurableRecord } from '@paxakos/core/internal/protocol';
 import type { Life } from '../engine/life.ts';
 import { LogModel, type ModelParts } from './log-model.ts';

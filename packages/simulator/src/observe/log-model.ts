@@ -1,7 +1,16 @@
 import type { AnyState, StateFactory } from '@paxakos/core';
 import { jsonCodec } from '@paxakos/core';
-import type { AnyLogEntry, ApplyContext, Codec, Founding, Member, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { Entry, IncarnationId } from '@paxakos/core/internal';
+import type {
+  AnyLogEntry,
+  ApplyContext,
+  Codec,
+  Entry,
+  Founding,
+  Member,
+  NodeId,
+  RoundNum,
+} from '@paxakos/core/contracts';
+import type { IncarnationId } from '@paxakos/core/internal';
 import { readTicket } from '@paxakos/core/internal';
 import { changeOf, payloadOf, ticketBytesOf } from '@paxakos/core/internal/formats';
 import { ByteReader } from '@paxakos/core/plugin-kit';
