@@ -4,7 +4,7 @@
  */
 
 export { checkersFor } from './checkers/checkers-for.ts';
-
+export { isLinearizable } from './checkers/linearizability-checker.ts';
 export { Life } from './engine/life.ts';
 export { Scheduler } from './engine/scheduler.ts';
 export { SeededRandom } from './engine/seeded-random.ts';

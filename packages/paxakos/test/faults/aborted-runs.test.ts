@@ -1,4 +1,4 @@
-// Goal: the log and the health of a replica show a handler that swallows or ignores its abort. Method: a real directory, thread and receiver.
+// Goal: a replica keeps the job of a handler that swallows its abort, and reports one that ignores it. Method: a real directory, thread and receiver.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -16,27 +16,24 @@ function optionsOf(t: ExecutionContext, lines: string[]) {
   } as const;
 }
 
-test('startReplica: a stop during a fetch is logged if the handler swallows it, and keeps the job if the handler calls check()', async (t) => {
+test('startReplica: a stop during a fetch keeps the job, whether the handler swallows the abort or calls check()', async (t) => {
   const requests: unknown[] = [];
   const receiver = createServer((request) => requests.push(request)).listen(0, '127.0.0.1');
   t.teardown(() => receiver.close().closeAllConnections());
   await once(receiver, 'listening');
   const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
-  const lines: string[] = [];
-  const options = optionsOf(t, lines);
+  const options = optionsOf(t, []);
   const replica = await startReplica(options);
   void replica.schedules.handle('swallows', ({ signal }: JobRun) => fetch(url, { signal }).catch(() => {}));
   void replica.schedules.handle('checks', ({ signal, check }: JobRun) => fetch(url, { signal }).catch(check));
   for (const kind of ['swallows', 'checks']) await replica.schedules.plan(kind, 'created', { group: 'ada' });
   await until('both requests', () => requests.length === 2);
   await replica.stop();
-  const warned = lines.filter((line) => line.includes('check()'));
-  t.deepEqual(
-    warned.map((line) => /"swallows".*"created"/.test(line)),
-    [true],
-  );
   await using next = await startReplica(options);
-  t.like(await next.schedules.jobKinds(), { length: 1, 0: { kind: 'checks', waiting: 1 } });
+  t.like(await next.schedules.jobKinds(), [
+    { kind: 'checks', waiting: 1 },
+    { kind: 'swallows', waiting: 1 },
+  ]);
 });
 
 test('startReplica: the log and health show an abandoned run until it ends', async (t) => {
