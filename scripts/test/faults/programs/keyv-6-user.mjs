@@ -1,7 +1,6 @@
 // Uses the store under Keyv 6.
 // biome-ignore-all lint/correctness/noUndeclaredDependencies: the test installs these packages
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { Keyv } from 'keyv';
 import { startReplica } from 'paxakos';
 import { keyvStore } from 'paxakos/stores';
@@ -45,11 +44,12 @@ await runCases({
     assert.deepEqual([await keyvOf('n', early).get('a'), await keyvOf('m', early).get('a')], [undefined, 'old']);
   },
   async 'a shared store'() {
-    const [store, warned] = [storeOf(replica.maps.cache), once(process, 'warning')];
+    const store = storeOf(replica.maps.cache);
     const [one, other, same] = ['one', 'other', 'one'].map((namespace) => new Keyv({ store, namespace }));
     await Promise.all([one.set('k', 1), other.set('k', 2)]);
     assert.deepEqual([await one.get('k'), await other.get('k'), await same.get('k')], [1, 2, 1]);
-    assert.match((await warned)[0].message, /call keyvStore\(map\) for each Keyv/);
+    await assert.rejects(store.clear(), /call keyvStore\(map\) for each Keyv/);
+    assert.deepEqual([await one.get('k'), await other.get('k')], [1, 2]);
   },
   async eviction() {
     await replica.maps.small.setLimits({ keysMax: 2 });

@@ -4,7 +4,6 @@ import type { ClientAppendOptions, ClusterLink, EntryDescription } from '@paxako
 import { checkAppendOptions } from '@paxakos/link/internal';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';
-import { outsideTransactions } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy } from './dropped-fields.ts';
 
@@ -37,7 +36,7 @@ export function describedAppends(
       () => droppedBy(newest.checks.get(entry?.type), entry),
       (dropped = []) => ({ version: newest.version, droppedFields: dropped }),
     );
-  const appendDescribed: ReturnType<typeof describedAppends> = async (given, options = {}) => {
+  return async (given, options = {}) => {
     checkAppendOptions(options);
     let entry = given;
     let isPassed = false;
@@ -54,7 +53,6 @@ export function describedAppends(
     if (!isPassed) entry = copyOf(link, given);
     return await appending;
   };
-  return outsideTransactions('', { append: appendDescribed }, ['append']).append;
 }
 
 function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {
