@@ -18,9 +18,11 @@ test.serial('H127 serve: refuses an open bus, and starts with the key of paxakos
     '--data',
     data,
   ];
-  const { code, err } = await ran(t, serve);
-  t.is(code, 2);
-  t.regex(err, /^paxakos: --bus would listen at tcp:\/\/0\.0\.0\.0:\d+ without a key.* add \?keyFile=bus\.key to/);
+  const open = new DemoRun(t, serve);
+  // A member that starts prints its address, and would never end.
+  open.process.stdout?.once('data', () => open.process.kill());
+  t.is(await open.ended(), 2);
+  t.regex(open.err, /^paxakos: --bus would listen at tcp:\/\/0\.0\.0\.0:\d+ without a key.* add \?keyFile=bus\.key to/);
   t.deepEqual(readdirSync(data), []);
 
   t.like(await ran(t, ['key', file]), { code: 0, out: '' });

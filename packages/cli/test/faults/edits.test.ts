@@ -1,10 +1,21 @@
 // Edits the README's seats between the lives of real processes, at each entrance, and tries each edit with `paxakos check`.
-import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { crc32 } from 'node:zlib';
 import { freePort } from '@paxakos/servers';
 import { cases, dataFolder, isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { startReplica } from 'paxakos';
+import { startNode, startReplica } from 'paxakos';
 import { DemoRun } from '../demo-run.ts';
 import { ran } from '../run-command.ts';
 
@@ -39,10 +50,11 @@ const seats = `
 const app = `
   import { startNode, startReplica } from 'paxakos';
   import { act, member, reader, state } from './seats.mjs';
-  const { ENTRANCE } = process.env;
+  const { ENTRANCE, SHARED_BUS } = process.env;
+  const cluster = SHARED_BUS && { id: 'a', members: ['a', 'b'], transport: SHARED_BUS };
   const common = { storage: new URL('./data', import.meta.url), stopOnSignals: true };
   const node = await (ENTRANCE === 'replica'
-    ? startReplica({ ...common, member: new URL('./seats.mjs', import.meta.url) })
+    ? startReplica({ ...common, ...cluster, member: new URL('./seats.mjs', import.meta.url) })
     : startNode({ ...common, id: 'a', members: ['a'], transport: 'memory:a', ...(ENTRANCE === 'state' ? { state } : { member }) }));
   await act(node, ENTRANCE === 'replica' ? () => node.query('all') : reader(node));`;
 
@@ -51,7 +63,8 @@ const withList = seats
   .replace('() => free', '() => ({ free, waiting })');
 const forgetful = seats.replace('free -= count;', 'if (!paid.has(count)) free -= 1; paid.add(count);');
 
-function shopOf(t: ExecutionContext, entrance: string) {
+/** With `sharedBus`, the member has a peer `b` on that bus. */
+function shopOf(t: ExecutionContext, entrance: string, sharedBus?: string) {
   const folder = dataFolder(t);
   const [data, module] = [join(folder, 'data'), join(folder, 'seats.mjs')];
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
@@ -61,12 +74,13 @@ function shopOf(t: ExecutionContext, entrance: string) {
   write('app.mjs', app);
   write('seats.mjs', seats);
   limit('free');
-  let bus: string | undefined;
+  let bus = sharedBus;
   const start = async (steps: string, more: object = {}): Promise<DemoRun> => {
-    const env = { ENTRANCE: entrance, STEPS: steps, ...more };
+    const env = { ENTRANCE: entrance, STEPS: steps, SHARED_BUS: sharedBus, ...more };
     if (entrance !== 'serve') return new DemoRun(t, [], { env, through: [process.execPath, join(folder, 'app.mjs')] });
     bus ??= `tcp://127.0.0.1:${await freePort()}`;
-    const place = ['--id', 'a', '--members', `a=${bus}`, '--bus', bus, '--admin-port', String(await freePort())];
+    const members = sharedBus === undefined ? `a=${bus}` : 'a,b';
+    const place = ['--id', 'a', '--members', members, '--bus', bus, '--admin-port', String(await freePort())];
     return new DemoRun(t, ['serve', ...place, '--data', data, '--member', module], { env });
   };
   const run = async (steps: string, more: object = {}): Promise<string> => {
@@ -83,7 +97,53 @@ function shopOf(t: ExecutionContext, entrance: string) {
     ]);
     return `${String(code)} ${out}${err}`;
   };
-  return { folder, data, write, limit, start, run, check };
+  /** Asserts that a start fails, and leaves the data as it is. Resolves to the consent that the error names. */
+  const refuses = async (cause: RegExp): Promise<object> => {
+    const stored = (): string[] =>
+      readdirSync(data)
+        .filter((name) => /^outcomes$|\.(seg|state|backup)$/.test(name))
+        .map((name) => `${name} ${crc32(readFileSync(join(data, name)))}`);
+    const before = stored();
+    const started = await start('show SIGTERM');
+    const code = await started.ended();
+    t.notRegex(started.err, /shown \[/);
+    t.true(Number(code) > 0, started.err);
+    t.regex(started.err, cause);
+    t.deepEqual(stored(), before);
+    return { PAXAKOS_ACCEPT_EDIT: /previous.*PAXAKOS_ACCEPT_EDIT=(\d+)/.exec(started.err)?.[1] };
+  };
+  return { folder, data, write, limit, start, run, check, refuses };
+}
+
+for (const entrance of ['replica', 'serve']) {
+  test(`H108 ${entrance}: refuses a changed rule after a clean stop, if the member has a peer`, async (t) => {
+    const transport = `tcp+unix://${dataFolder(t)}`;
+    const { folder, limit, run, refuses } = shopOf(t, entrance, transport);
+    const member = pathToFileURL(join(folder, 'seats.mjs'));
+    const peer = await startNode({
+      id: 'b',
+      members: ['a', 'b'],
+      transport,
+      storage: dataFolder(t),
+      member,
+      logger: false,
+    });
+    t.teardown(async () => void (await peer.stop()));
+    t.regex(await run('book show SIGTERM'), /shown \[40,/);
+    limit('10');
+    t.regex(await run('show SIGTERM', await refuses(/an edit has changed a rule/)), /shown \[40,/);
+  });
+
+  test(`H108 ${entrance}: refuses an edit whose thaw loses one field`, async (t) => {
+    const { write, run, refuses } = shopOf(t, entrance);
+    const former = withList.replace('free -= count;', 'free -= count; waiting.push(count);');
+    write('seats.mjs', former);
+    await run('book SIGTERM');
+    write('seats.mjs', former.replace('thaw: seats', 'thaw: ({ free }) => seats({ free })'));
+    await refuses(/thaw has lost the stored field "waiting"/);
+    write('seats.mjs', former);
+    t.regex(await run('show SIGTERM'), /shown \[{"free":40,"waiting":\[60]}/);
+  });
 }
 
 for (const entrance of cases(['replica'], ['state', 'member', 'serve'])) {
