@@ -102,14 +102,16 @@ export const directoryMutants = [
     ['cli', 'faults/refused-starts'],
   ),
   ...mutantsOf(
-    'packages/paxakos/src/member/keep-authorize.ts',
+    'packages/paxakos/src/member/service-parts.ts',
     [
       [
         'H106 a script hosts without authorize',
-        'if (access.authorize !== undefined) return false;',
-        "if (source !== '?') return false;",
+        'const isOpen = !own.parts.some(isAuthorize);',
+        'const isOpen = false;',
       ],
+      ['H106 a script hosts without the state', 'state: isReplica && !own.hasMember', 'state: false'],
+      ['H106 a script hosts without the schemas of maps', '&& !own.hasSchemas', '&& false'],
     ],
-    ['paxakos', 'faults/lost-authorize'],
+    ['paxakos', 'faults/service-parts'],
   ),
 ];

@@ -7,7 +7,7 @@ import { memoryNetwork } from '@paxakos/core/memory';
 import { files } from '@paxakos/storage-fs/internal';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
+import { defineMember, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
 import { Census } from '../../src/replica/census/census.ts';
 import { OwnCard } from '../../src/replica/folder/own-card.ts';
 import { fee, member, newer, pay } from '../bank.ts';
@@ -73,7 +73,7 @@ test('H106: a process that lacks a used type says so before it is ready, and lea
 test('H106: a process without a state holds no type back, and learns that it has become unfit', async (t) => {
   const storage = dataFolder(t);
   await start(t, storage, { member });
-  const other = await start(t, storage);
+  const other = await start(t, storage, { member: defineMember({}) });
   t.true((await other.health()).canHost);
   await other.append(pay('ada', 5));
   await until('it knows', () => other.lines.some((line) => line.includes('lacks the type "pay"')));
@@ -127,7 +127,7 @@ test.serial('H126: a census misses neither a process nor a change of its card fo
     hasOwnState: false,
   });
   const card = new OwnCard(directory, content, () => {});
-  const census = new Census(directory, { hasMember: false });
+  const census = new Census(directory, { parts: [], hasMember: false, hasSchemas: false });
   const { readText, writeFile } = files;
   const restore = (): unknown => Object.assign(files, { readText, writeFile });
   t.teardown(() => [restore(), census.end(), card.close()].at(-1) as Promise<void>);

@@ -3,8 +3,8 @@ import { fakeTime } from '@paxakos/core/internal';
 import { realTimers } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging/internal';
 import { loadedDigest } from '../../edits/code-digest.ts';
-import { accessOf } from '../../member/keep-authorize.ts';
 import { type DefinedMember, definedKey } from '../../member/member-definition.ts';
+import { equipmentOf } from '../../member/service-parts.ts';
 import { ofProcess } from '../../preset/of-process.ts';
 import { release } from '../../release.ts';
 import { type Abilities, abilitiesOf, unfitError } from '../census/abilities.ts';
@@ -59,7 +59,7 @@ export class Candidacy {
     // Hash the source files now, while they match the loaded code. After a deployment, this process may still host its old code on the main thread.
     // A digest that is computed only then would describe the new files, and the edit guard would miss the edit.
     if (source !== undefined) loadedDigest(source.factory, source.files);
-    const access = accessOf(definition, task.member.features);
+    const equipment = equipmentOf(definition, task.member);
     const begunAt = Date.now();
     let abilities: Abilities | undefined;
     const content = (): Card => {
@@ -67,7 +67,7 @@ export class Candidacy {
       abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
       const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
-      return { pid: process.pid, hostname: hostname(), release, role, startingSince, access, ...abilities };
+      return { pid: process.pid, hostname: hostname(), release, role, startingSince, equipment, ...abilities };
     };
     const onUnfit = (lack: string): void => this.standby.feed({ type: 'unfit', error: unfitError(lack) });
     this.card = new OwnCard(task.directory, content, onUnfit);

@@ -88,7 +88,7 @@ const isOfRelease = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_ST
  */
 const lacksBus = (error: unknown): boolean => 'lacksBus' in Object(error);
 
-const lacksAuthorize = (error: unknown): boolean => 'lacksAuthorize' in Object(error);
+const lacksPart = (error: unknown): boolean => 'lacksPart' in Object(error);
 
 export const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
 
@@ -116,7 +116,7 @@ const rules: readonly Rule[] = [
   { is: isOfEdit, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: isOfRelease, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: lacksBus, load: 'leave', takeover: 'leave', otherwise: 'leave' },
-  { is: lacksAuthorize, load: 'leave', takeover: 'leave', otherwise: 'leave' },
+  { is: lacksPart, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   // This host has given up the directory because a handler threw. Once a process with the fix has applied the failing entry, this one may host again.
   { is: hasMadeWay, load: 'retry', takeover: 'retry', otherwise: 'retry' },
   // No process can repair a damaged directory.

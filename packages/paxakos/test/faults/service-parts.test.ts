@@ -1,8 +1,12 @@
-// Goal: no process serves a directory without the `authorize` that guards it. Method: replicas and nodes on real directories.
+// Goal: no process serves a directory without the `authorize`, the state or the map schemas of its service. Method: replicas and nodes on real directories.
 import { dataFolder, until } from '@paxakos/testing';
-import test, { type ExecutionContext } from 'ava';
+import ava, { type ExecutionContext } from 'ava';
 import { defineMember, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
+import { member as bank } from '../bank.ts';
 import { authorize, member } from './guarded-member.ts';
+
+// Side by side, the many threads of these tests would starve each other on a busy machine.
+const test = ava.serial;
 
 const maps = { config: true } as const;
 const forbidden = { code: 'PAXAKOS_FORBIDDEN' };
@@ -42,6 +46,42 @@ for (const [source, service] of Object.entries(services)) {
     await t.throwsAsync(script.maps.config.get('secret'), forbidden);
   });
 }
+
+const checked = {
+  config: { '~standard': { version: 1, vendor: 'test', validate: (value: unknown) => ({ value }) } },
+} as const;
+const modules = { state: new URL('../bank.js', import.meta.url).href, 'map schemas': defineMember({ maps: checked }) };
+
+for (const [part, module] of Object.entries(modules)) {
+  const service = { member: module, maps: {} };
+
+  test(`H106: a script does not host without the ${part} of the service, which can drop its module on purpose`, async (t) => {
+    const storage = dataFolder(t);
+    const host = await start(t, storage, service);
+    const script = await start(t, storage);
+    t.like(await script.health(), { canHost: false, details: [{ code: 'unfit' }] });
+    await script.stop();
+    await host.stop();
+    const message = new RegExp(`^member is missing, .* the ${part} .*canHost: false.*defineMember\\({}\\)`);
+    await t.throwsAsync(start(t, storage), { code: 'PAXAKOS_INVALID', message });
+    await (await start(t, storage, { member: defineMember({}) })).stop();
+    t.true((await start(t, storage)).isHost);
+  });
+}
+
+test('H106: a script needs the state of the service even if it has its authorize', async (t) => {
+  const [storage, option] = [dataFolder(t), services['the option features']];
+  await (await start(t, storage, { ...option, member: bank, maps: {} })).stop();
+  await t.throwsAsync(start(t, storage, option), { message: /needs the state/ });
+});
+
+test('a service may move its schemas from the module to the options, and may drop a module that only names maps', async (t) => {
+  for (const each of [checked, maps]) {
+    const storage = dataFolder(t);
+    await (await start(t, storage, { member: defineMember({ maps: each as never }), maps: {} })).stop();
+    t.true((await start(t, storage, { maps: each })).isHost);
+  }
+});
 
 test('a new member module may drop authorize', async (t) => {
   const storage = dataFolder(t);
