@@ -12,9 +12,9 @@ const growth = ['coordination', 'campaigns/growth'];
 
 const ofChanges = [
   ...mutantsOf(
-    `${maps}/remote/remote-map-store.ts`,
-    [['H41 a write fails while a member learns the formats of its peers', '!isWaitingForFormats(error) ||', 'true ||']],
-    changes,
+    'packages/link/src/connection/cluster-connection.ts',
+    [['H41 a write fails while a member learns the formats of its peers', ' && !awaitsFormats', '']],
+    ['client', 'attempts'],
   ),
   ...mutantsOf(
     `${maps}/member/local-map-store.ts`,

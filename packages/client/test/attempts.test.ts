@@ -349,3 +349,20 @@ test('H53 attempts: a request that is sent again is in doubt only if its member 
     t.like(await clock.run(appending), { code: 'PAXAKOS_UNACCEPTABLE', effect });
   }
 });
+
+test('H41: a change of a map waits while its member, like one of 0.10, lacks the formats of a peer', async (t) => {
+  const refusals: UpgradeError[] = [];
+  const { clock, client } = await failing((cluster) => {
+    cluster.installBelow = ({ aroundAppend }) =>
+      aroundAppend((next) => (entry, options) => {
+        const refusal = refusals.shift();
+        return refusal === undefined ? next(entry, options) : Promise.reject(refusal);
+      });
+  });
+  const refusalFor = (version?: number) => new UpgradeError('a batch', 9, new Map([['b', version]]), 'maps');
+  refusals.push(refusalFor(), refusalFor(), refusalFor());
+  t.is(await clock.run(client.maps.stock.increment('k')).then(() => refusals.length), 0);
+  t.is((await clock.run(client.maps.stock.get('k')))?.value, 1);
+  refusals.push(refusalFor(8));
+  t.like(await clock.failure(client.maps.stock.set('k', 2)), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
+});

@@ -1,11 +1,8 @@
 // Goal: the changes of one turn share an entry, and still behave like single calls, on a member and on a client.
 
-import { UpgradeError } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 import test from 'ava';
-import { defineRecipe, type ValueSchema } from '../src/index.ts';
-import { RemoteMapStore } from '../src/maps/remote/remote-map-store.ts';
-import { replacing } from '../src/state/combined/restore-gate.ts';
+import { type ValueSchema } from '../src/index.ts';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 const resultsOf = async (calls: readonly Promise<unknown>[]): Promise<readonly unknown[]> =>
@@ -176,34 +173,4 @@ test('maps: a member refuses a batch of a later version', async (t) => {
   const client = await cluster.connect('w');
   const entry = { id: 'x', type: 'map/batch', bytes: Uint8Array.of(99) };
   t.like(await cluster.clock.failure(client.append(entry as never)), { code: 'PAXAKOS_INVALID' });
-});
-
-test('H41: a write waits while its member, like one of 0.10, refuses batches for lack of the formats of a peer', async (t) => {
-  const cluster = await startedCluster();
-  const { clock } = cluster;
-  let versionOfPeer: number | undefined;
-  let refusesUntil = clock.now + 3_000;
-  const refuse = defineRecipe({
-    name: 'refuse',
-    inert: undefined as never,
-    create({ link }) {
-      const append = link.createAppender();
-      const refusal = () => new UpgradeError('a batch', 9, new Map([['b', versionOfPeer]]), 'maps');
-      const refusing: typeof append = (...given) =>
-        clock.now < refusesUntil ? Promise.reject(refusal()) : append(...given);
-      return new RemoteMapStore(replacing(link, 'createAppender', () => refusing));
-    },
-  });
-  const client = await cluster.connect('w', 'c', { decorations: [refuse] } as never);
-  const store = (client as unknown as { refuse: RemoteMapStore }).refuse;
-  const calls = [{ conditions: [], operations: [{ map: 'stock', key: 'k', value: Uint8Array.of(49) }] }];
-  await clock.run(store.append(calls, undefined));
-  t.true(clock.now >= refusesUntil);
-  t.is((await clock.run(client.maps.stock.get('k')))?.version, 1);
-  refusesUntil = Number.POSITIVE_INFINITY;
-  t.like(await clock.failure(store.append(calls, undefined)), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
-  versionOfPeer = 8;
-  const askedAt = clock.now;
-  t.like(await clock.failure(store.append(calls, undefined)), { code: 'PAXAKOS_UPGRADE' });
-  t.is(clock.now, askedAt, 'a peer that is known to be too old fails the write at once');
 });

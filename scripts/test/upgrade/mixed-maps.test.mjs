@@ -67,7 +67,9 @@ for (const a of ['former', 'present'])
   }
 
 const from = Number(process.env.FROM ?? 0);
-for (let seed = from; seed < from + seedCount(50, 3); seed += 1)
+// In the first seed, a member of 0.10 restarts while a change is in doubt, and refuses the second copy for lack of a peer's formats.
+const seeds = new Set([940_114, ...Array.from({ length: seedCount(50, 3) }, (_, at) => from + at)]);
+for (const seed of seeds)
   test.serial(`H41: no change of a map is lost or refused in a mixed cluster under faults, seed ${seed}`, async (t) => {
     const world = new MixedMaps(releases, seed);
     await world.startAll();

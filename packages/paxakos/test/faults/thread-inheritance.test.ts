@@ -40,7 +40,8 @@ const appOf = ({ before = '', asReserve, after = '' }: Program): string => `
   import { startReplica } from '${paxakos}';
   const [member, lines, others] = [new URL('./member.mjs', import.meta.url), [], []];
   const note = (_, line) => lines.push(line);
-  const start = () => startReplica({ storage: 'data', member, logger: { warn: note, error: note } });
+  const storage = process.cwd() + '/data';
+  const start = () => startReplica({ storage, member, logger: { warn: note, error: note } });
   if (process.send) {
     process.on('disconnect', () => process.exit());
     await start();
