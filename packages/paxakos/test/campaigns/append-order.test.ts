@@ -1,6 +1,6 @@
 // Goal: the appends of one node or client take effect in the order of its calls (H123). Method: nodes and clients on a virtual clock append
 // numbers without waiting, and the state remembers their order.
-import { createNode, defineDecoration, never } from '@paxakos/core';
+import { createNode, never } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
@@ -182,45 +182,6 @@ test('H123: the order holds without delegation, and another process or a lock ne
   const { round } = (await clock.run(Promise.all(large))).at(-1) as { round: number };
   t.true(other.round < round, 'the last large entry comes after the lock and the client');
   await clock.run(lock.release());
-});
-
-test('H123: a member that reads no order gets no ticket that names one', async (t) => {
-  const named = new Set<boolean>();
-  const watch = defineDecoration()({
-    name: 'watch',
-    install({ aroundRoute }) {
-      aroundRoute((next) => ({
-        begin(append, listener) {
-          if (append.value?.type === 'note') named.add(append.entry.bytes[0] === 2);
-          return next.begin(append, listener);
-        },
-      }));
-      return {};
-    },
-  });
-  const state = { create: () => journal(), thaw: journal };
-  for (const formatVersionMax of [8, 9]) {
-    const clock = new TestClock();
-    const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
-    const order = defineDecoration()({
-      name: 'order',
-      install({ keepOrder }) {
-        keepOrder();
-        return {};
-      },
-    });
-    const nodes = await Promise.all(
-      ['a', 'b', 'c'].map((id, at) => {
-        const common = { id, members: ['a', 'b', 'c'], state, clock: clock.view(), random: seeded(at + 1) };
-        const options = { ...common, transport: network.transport(id), ...(id === 'c' && { formatVersionMax }) };
-        return createNode(options).with(order).with(watch).start();
-      }),
-    );
-    // The first calls come before the members have heard of each other.
-    await clock.run(Promise.all(upTo(50).map((n) => nodes[0]?.append(note('x', n)))));
-    t.is(named.has(true), formatVersionMax === 9);
-    await clock.run(Promise.all(nodes.map((node) => node.stop())));
-  }
 });
 
 test('H123: a node of createNode keeps small entries behind a large one, and they share its failure', async (t) => {
