@@ -27,11 +27,11 @@ export function outsideTransactions<Target extends object>(
 ): Target {
   for (const call of calls) {
     const method = (target[call] as (...given: unknown[]) => unknown).bind(target);
-    const value = (...given: unknown[]): unknown => {
+    const outsideTransaction = (...given: unknown[]): unknown => {
       if (isInTransaction) throw refusalOf(owner, call);
       return method(...given);
     };
-    Object.defineProperty(target, call, { value, writable: true, configurable: true });
+    Object.defineProperty(target, call, { value: outsideTransaction, writable: true, configurable: true });
   }
   return target;
 }

@@ -12,7 +12,7 @@ const depthMax = 32;
 const gap = ' … ';
 const joint = ', caused by ';
 const foreignFrame =
-  /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|jobs.[\w-]+|schedule-calls)\./;
+  /[( ]node:|node_modules|\boutsideTransaction\b|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|jobs.[\w-]+|schedule-calls)\./;
 
 const encoder = new TextEncoder();
 /** Returns the size of a text in JSON, without its quotes. */
