@@ -37,7 +37,7 @@ test('a member is added and removed, and comes back with its old disk', async (t
 });
 
 test('a stop hands over the lock and the leadership, and a transfer moves the leadership back', async (t) => {
-  const run = await runOf(`${start()}_2000.lock.a_2100.lock.c_2300.restart.a_3000.transfer.a_3200.unlock.c`, 3_500);
+  const run = await runOf(`${start()}_2000.lock.a_2100.lock.c_2300.restart.a_3000.transfer.a_3200.unlock.c`, 4_500);
   t.is(nodeAt(run, 2_299, 'c')?.lock, 'waiting');
   t.is(run.recording.momentAt(2_999).database?.accepted.from, 'c');
   t.not(leaderOf(run.recording.momentAt(2_999))?.id ?? 'a', 'a');

@@ -229,6 +229,10 @@ test('P16: a member spreads long answers over time, and answers all queries', as
   const queries = Array.from({ length: 100 }, (_, id) => queryOf(id + 1, 'maps/changes', { map, key: 'k', after: 0 }));
   const first = await send(...queries);
   t.true(first.length > 0 && first.length < 60, `${first.length} answers at once`);
-  await cluster.clock.pass(100);
-  t.is(first.length + (await send()).length, 100);
+  const received = new Set<number>();
+  for (let [answers, turns] = [first, 0]; received.size < 100 && turns < 100; turns += 1) {
+    for (const answer of answers) if (answer !== undefined && 'id' in answer) received.add(answer.id);
+    answers = await send({ type: 'receipt', floor: 0, last: 100, received: [...received] });
+  }
+  t.is(received.size, 100);
 });
