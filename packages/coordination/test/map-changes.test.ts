@@ -2,7 +2,7 @@
 
 import { pause } from '@paxakos/core/plugin-kit';
 import test from 'ava';
-import { type ValueSchema } from '../src/index.ts';
+import type { ValueSchema } from '../src/index.ts';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 const resultsOf = async (calls: readonly Promise<unknown>[]): Promise<readonly unknown[]> =>

@@ -58,9 +58,9 @@ async function checkProtection(member: MemberOptions): Promise<void> {
 function identityOf(member: MemberOptions): { readonly self: NodeInfo; readonly cluster: string } {
   const {
     id,
-    members = [],
+    members,
     cluster = 'paxakos',
-  } = cleanNames(member as { id: string; members?: NodeInfo[]; cluster?: string });
+  } = cleanNames(member as { id: string; members: NodeInfo[]; cluster?: string });
   const address = member.address ?? members.find((each) => each.id === id)?.address;
   return { self: { id, ...(address !== undefined && { address }) }, cluster };
 }
