@@ -52,6 +52,8 @@ class PaxakosKeyvStore implements KeyvStore {
     this.#isShared6 = this.#isVersion6;
     this.#isVersion6 = true;
     this.#offerCallsOf6(!this.#isShared6);
+    // `clear` cannot tell which of the instances calls it.
+    this.#isAmbiguous ||= this.#isShared6;
     return undefined;
   }
 
@@ -69,7 +71,7 @@ class PaxakosKeyvStore implements KeyvStore {
   set namespace(namespace: string | undefined) {
     if (prefixOf(namespace).length > 256) throw invalid('Keyv.namespace', namespace, 'use up to 248 characters');
     const isShared = !this.#isVersion6 && this.#listeners.length > 1;
-    this.#isAmbiguous ||= (isShared || this.#isShared6) && !this.#namespaces.includes(namespace);
+    this.#isAmbiguous ||= isShared && !this.#namespaces.includes(namespace);
     this.#namespaces = [...new Set([namespace, ...(isShared ? this.#namespaces : [])])];
     this.#prefix = prefixOf(namespace);
   }
