@@ -63,6 +63,11 @@ export const jobRetryMutants = [
     ['admin', 'faults/actions'],
   ),
   ...mutantsOf(
+    'packages/schedules/src/jobs/job-calls.ts',
+    [['H149 a change ignores the version of its job', 'options.if === job?.version', 'true', 'planned anew']],
+    ['schedules', 'campaigns/job-operations'],
+  ),
+  ...mutantsOf(
     'packages/admin/src/routes/job-batches.ts',
     [['H121 steering: cancel-all starts a job', 'jobs.slice(1).reverse()', 'jobs.slice(0)', 'cancel-all']],
     ['admin', 'faults/actions'],

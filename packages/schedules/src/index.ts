@@ -1,6 +1,7 @@
 export { RetryAfterError, UnrecoverableError } from '@paxakos/coordination/internal/jobs';
 export type {
   CancelJobOptions,
+  ChangeJobOptions,
   HandleOptions,
   JobKindStatus,
   JobRun,

@@ -13,6 +13,7 @@ import { lockOf, ScheduleStore } from './record/schedule-store.ts';
 import { paused, resumed } from './record/tick-transitions.ts';
 import { AbandonedRuns } from './reports/abandoned-runs.ts';
 import { type JobKindMetrics, labelOfRun } from './reports/job-kind-metrics.ts';
+import { JobWorkers } from './reports/job-workers.ts';
 import { ScheduleReports } from './reports/schedule-reports.ts';
 import { resultOf, statusOf } from './reports/schedule-status.ts';
 import type { ScheduleTotals } from './reports/schedule-totals.ts';
@@ -22,6 +23,7 @@ import { checkedSchedule, checkName } from './runs/run-arguments.ts';
 import { abortable, Semaphore } from './runs/waiting.ts';
 import type { Schedules } from './schedules.ts';
 import type {
+  OverviewOptions,
   OverviewSource,
   RunResult,
   ScheduledJob,
@@ -182,27 +184,37 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
     return statuses;
   }
 
-  async overview(options: SignalOptions = {}): Promise<ScheduleOverview> {
+  get handledKinds(): readonly string[] {
+    return JobWorkers.of(this.#parts).kinds;
+  }
+
+  async overview({ prefix = '', offset = 0, ...options }: OverviewOptions = {}): Promise<ScheduleOverview> {
     const { clusterClock, stopping, store } = this.#parts;
     const signal = checkedSignal('overview', options) ?? stopping;
-    const first = await store.page({ after: '', limit: overviewLength + 1, signal }, 'linearizable');
-    if (first.length === 0) return { schedules: [], histories: [], hasMore: false };
+    const end = offset + overviewLength;
+    const first = await store.page({ prefix, after: '', limit: end + 1, signal }, 'linearizable');
+    if (first.length === 0) return { schedules: [], histories: [], runLocks: {}, hasMore: false };
     const { reached: now } = await abortable(clusterClock.read(), signal);
     const records = new Map(first);
-    const hasMore = first.length > overviewLength;
+    const hasMore = first.length > end;
     const overdue: string[] = [];
     for (const { name } of (hasMore && (await this.#totals?.read())?.overdueAt(now)) || [])
-      if (overdue.push(name) >= overviewLength) break;
+      if (name.startsWith(prefix)) overdue.push(name);
+    const firstOverdue = overdue.sort().slice(0, end);
     for (const [name, record] of await Promise.all(
-      overdue.map(async (name) => [name, await store.get(name, signal)] as const),
+      firstOverdue.map(async (name) => [name, await store.get(name, signal)] as const),
     ))
       if (record !== undefined) records.set(name, record);
     const all = await Promise.all(Array.from(records, ([name, record]) => this.#statusOf(name, record, now, options)));
     const schedules = all
       .sort((one, other) => Number(other.isOverdue) - Number(one.isOverdue) || (one.name < other.name ? -1 : 1))
-      .slice(0, overviewLength);
-    const histories = schedules.map(({ name }) => historyOf(records.get(name) as ScheduleRecord).map(resultOf));
-    return { schedules, histories, hasMore };
+      .slice(offset, end);
+    const recordOf = (name: string): ScheduleRecord => records.get(name) as ScheduleRecord;
+    const histories = schedules.map(({ name }) => historyOf(recordOf(name)).map(resultOf));
+    const locks = schedules.flatMap(({ name }) =>
+      recordOf(name).running.map(({ lane, token }) => [token, lockOf(name, lane)] as const),
+    );
+    return { schedules, histories, runLocks: Object.fromEntries(locks), hasMore };
   }
 
   /**

@@ -145,14 +145,26 @@ export interface ScheduleOverview {
   readonly schedules: readonly ScheduleStatus[];
   /** The runs of each schedule, in the same order. */
   readonly histories: readonly (readonly RunResult[])[];
+  /** The name of the lock that each run in progress holds, by the token of the run. */
+  readonly runLocks: Readonly<Record<number, string>>;
   readonly hasMore: boolean;
+}
+
+/** The options of `overview`. */
+export interface OverviewOptions extends SignalOptions {
+  /** Selects the schedules whose names begin with this text. */
+  readonly prefix?: string;
+  /** The number of schedules to skip. */
+  readonly offset?: number;
 }
 
 /** The part of `node.schedules` that the status page uses. Applications use `list`. */
 export interface OverviewSource {
   /**
-   * Resolves to the first 100 schedules with their histories, the overdue ones first. Unlike `list`, it costs the same with any number of
+   * Resolves to 100 schedules with their histories, the overdue ones first. Unlike `list`, it costs the same with any number of
    * schedules. Rejects with the errors of `node.read`.
    */
-  overview(options?: SignalOptions): Promise<ScheduleOverview>;
+  overview(options?: OverviewOptions): Promise<ScheduleOverview>;
+  /** The kinds of jobs that have a worker on this member, or on its replicas and clients. */
+  readonly handledKinds: readonly string[];
 }

@@ -23,6 +23,7 @@ import { CorrectedClock } from './reports/corrected-clock.ts';
 import { HangingRuns } from './reports/hanging-runs.ts';
 import { JobKindMetrics } from './reports/job-kind-metrics.ts';
 import { JobProblems } from './reports/job-problems.ts';
+import { JobWorkers } from './reports/job-workers.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
 import { statusOf } from './reports/schedule-status.ts';
 import { ScheduleTotals } from './reports/schedule-totals.ts';
@@ -161,7 +162,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
     return request;
   };
   return {
-    ...jobServices(index, (kind) => metrics.note(kind)),
+    ...jobServices(index, JobWorkers.of(context), (kind) => metrics.note(kind)),
     // Every client may ask for the time.
     time: { answer: time, authorize: async () => null },
     has: {

@@ -110,7 +110,7 @@ export function longErrorBytesOf({ error = '', last }: JobRecord): number {
 }
 
 export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
-  const { key, state, blocked } = job;
+  const { key, state, version, blocked } = job;
   const record = recordIn(job);
   const { data, group, run, last, error = null } = record;
   const at = dueAtOf(record);
@@ -119,6 +119,7 @@ export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
     key,
     ...(group !== undefined && { group }),
     state,
+    version,
     at: at === undefined ? null : isoOf(at),
     ...(data !== undefined && { data }),
     attempt: (run ?? last)?.attempt ?? 0,

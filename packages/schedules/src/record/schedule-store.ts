@@ -144,11 +144,14 @@ export class ScheduleStore {
     return recordsIn(await this.#data.map.entries(signal && { signal }));
   }
 
-  /** Resolves to the first `limit` schedules whose names come after `after`, in their order. It reads no others. */
-  async page({ after, limit, signal }: ListingRange, consistency: Consistency): Promise<readonly Named[]> {
+  /** Resolves to the first `limit` schedules whose names begin with `prefix` and come after `after`, in their order. It reads no others. */
+  async page(
+    { prefix = '', after, limit, signal }: ListingRange & { readonly prefix?: string },
+    consistency: Consistency,
+  ): Promise<readonly Named[]> {
     const page: Named[] = [];
     for (let last: string | undefined = triggerKeyOf(after); last !== undefined && page.length < limit; ) {
-      const items: Items = await this.#data.map.entries({ after: last, limit, consistency, signal });
+      const items: Items = await this.#data.map.entries({ prefix, after: last, limit, consistency, signal });
       page.push(...recordsIn(items));
       last = items[limit - 1]?.key;
     }

@@ -176,3 +176,24 @@ test('members without schedules refuse new jobs, and tell of the stored ones', a
   t.regex(String(await problemOf(cluster)), /schedules are off/);
   t.like(await cluster.clock.failure(cluster.handle('x')), { code: 'PAXAKOS_INVALID' });
 });
+
+test('H149 cancel, retry and runNow with a version spare a job that was planned anew', async (t) => {
+  const cluster = await jobCluster('clients');
+  const { api, clock } = cluster;
+  void cluster.handle('x', { job: () => Promise.reject(new Error('no paper')) });
+  async function planned(seconds?: number): Promise<number> {
+    await cluster.plan('a', seconds);
+    await clock.pass(2_000);
+    return (await cluster.jobs())[0]?.version as number;
+  }
+  for (const [call, seconds] of [['cancel', 900], ['runNow', 900], ['retry']] as const) {
+    const [seen, newer] = [await planned(seconds), await planned(seconds)];
+    t.false(await clock.run(api[call]('mail', 'a', { if: seen })), call);
+    for (const bad of [undefined, 0, '7'])
+      await t.throwsAsync(clock.run(api[call]('mail', 'a', { if: bad as never })), {
+        message: new RegExp(`${call}.if`),
+      });
+    t.like(await cluster.jobs(), [{ version: newer }]);
+    t.true(await clock.run(api[call]('mail', 'a', { if: newer })), call);
+  }
+});
