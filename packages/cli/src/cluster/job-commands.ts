@@ -11,6 +11,7 @@ import { addJobChanges, unknownJob } from './job-changes.ts';
 interface JobArguments extends ConnectionArguments {
   readonly state?: string;
   readonly group?: string;
+  readonly prefix?: string;
   readonly after?: string;
   readonly limit?: string;
 }
@@ -28,6 +29,7 @@ export function addJobCommands(program: Command): void {
   );
   addText(list, '--state <STATE>', 'Only the jobs that are waiting, running or failed');
   addName(list, '--group <GROUP>', 'Only the jobs of this group, in the order in which they will run');
+  addName(list, '--prefix <PREFIX>', 'Only the jobs whose keys begin with this text');
   addName(list, '--after <KEY>', 'Begin after this key');
   addText(list, '--limit <100>', 'List at most this many jobs');
   addReadingCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
@@ -37,8 +39,10 @@ export function addJobCommands(program: Command): void {
 }
 
 async function printKinds(given: JobArguments): Promise<void> {
-  if ((given.state ?? given.group ?? given.after ?? given.limit) !== undefined)
-    throw new UsageError('--state, --group, --after and --limit need a kind: pass one that paxakos jobs list shows');
+  if ((given.state ?? given.group ?? given.prefix ?? given.after ?? given.limit) !== undefined)
+    throw new UsageError(
+      '--state, --group, --prefix, --after and --limit need a kind: pass one that paxakos jobs list shows',
+    );
   const answer = await (await connect(given)).get<JobKindsAnswer>('/api/jobs');
   const rows = answer.kinds.map(({ kind, waiting, running, failed, blocked, nextAt, isOverdue, isPaused }) => [
     kind,
@@ -73,6 +77,7 @@ async function printJobs(kind: string, given: JobArguments): Promise<void> {
       kind,
       state: given.state?.toLowerCase(),
       group: given.group,
+      prefix: given.prefix,
       ...range,
     });
     jobs.push(...page.jobs);

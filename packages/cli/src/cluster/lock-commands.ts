@@ -9,8 +9,12 @@ import { checkLockName, runLocked } from '../locked/run-locked.ts';
 import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { print, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
+import type { AdminClient } from './admin-client.ts';
 import { addClusterCommand, addReadingCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
+
+/** The number of revocations that run at once. A member refuses more than 128. */
+const revocationsMax = 64;
 
 /** Adds `paxakos locks`. */
 export function addLockCommands(program: Command): void {
@@ -75,6 +79,28 @@ function rowsOf({ name, holders, waiters, waiterCount }: LockStatus): string[][]
   ]);
 }
 
+async function holdersOf(client: AdminClient, name: string): Promise<LockStatus['holders']> {
+  const page = await client.get<LocksAnswer>('/api/locks', { prefix: name, limit: 1 });
+  warnIfStale(page);
+  return page.locks.find((lock) => lock.name === name)?.holders ?? [];
+}
+
+/** Revokes the holder of each token. `undefined` stands for all holders. */
+async function revokeEach(
+  client: AdminClient,
+  name: string,
+  tokens: readonly (number | undefined)[],
+): Promise<RevokeAnswer> {
+  const revoked: RevokeAnswer['revoked'][] = [];
+  for (let at = 0; at < tokens.length; at += revocationsMax) {
+    const requests = tokens
+      .slice(at, at + revocationsMax)
+      .map((token) => client.post<RevokeAnswer>('/api/locks/revoke', { name, token }));
+    revoked.push(...(await Promise.all(requests)).map((answer) => answer.revoked));
+  }
+  return { revoked: revoked.flat() };
+}
+
 async function revokeLock(
   name: string,
   given: ConnectionArguments & ConfirmArguments & { readonly holder?: string },
@@ -82,14 +108,21 @@ async function revokeLock(
   checkLockName(name);
   const token = given.holder === undefined ? undefined : integerOf({ name: '--holder', text: given.holder }, 1);
   const client = await connect(given, longMs);
+  const notFound = (problem: string): CommandError =>
+    new CommandError(`${problem}: see paxakos locks list`, { exitCode: exitCodes.notFound });
+  // The lock may change hands while the question is open. So revoke only the holders that the question has named.
+  const shown =
+    token === undefined && given.yes !== true && process.stdin.isTTY ? await holdersOf(client, name) : undefined;
+  if (shown?.length === 0) throw notFound(`${name} has no holder`);
   await confirm(given, [
     `${token === undefined ? `The holders of ${name} are` : `The holder of ${name} with the token ${token} is`} told to stop, and the work may remain half done. The next waiter gets the lock.`,
+    ...(shown ?? []).map((holder) => `${holder.label} holds it with the token ${holder.token}.`),
   ]);
-  const asked = client.post<RevokeAnswer>('/api/locks/revoke', { name, token });
+  const asked = revokeEach(client, name, shown?.map((holder) => holder.token) ?? [token]);
   const answer = await withProgress(() => 'waiting until the holders have lost the lock', asked);
   if (answer.revoked.length === 0) {
-    const problem = token === undefined ? `${name} has no holder` : `no holder of ${name} has the token ${token}`;
-    throw new CommandError(`${problem}: see paxakos locks list`, { exitCode: exitCodes.notFound });
+    if (shown !== undefined) throw notFound(`nothing was revoked, because these holders have lost ${name} meanwhile`);
+    throw notFound(token === undefined ? `${name} has no holder` : `no holder of ${name} has the token ${token}`);
   }
   print(
     given,
