@@ -68,6 +68,8 @@ export interface NodeStatus {
   readonly hears: readonly NodeId[];
   /** Exists if `startReplica` runs this member: up to 128 processes that share its directory. The process that runs the member comes first. */
   readonly processes?: readonly ProcessStatus[];
+  /** The first kinds of jobs that have a worker on this node, or on its replicas and clients. Absent if there are none. */
+  readonly handledKinds?: readonly string[];
   readonly problems: readonly Problem[];
 }
 
@@ -162,6 +164,14 @@ export interface SchedulesAnswer {
   readonly schedules: readonly ScheduleStatus[];
 }
 
+/** Overdue schedules come first. */
+export interface ScheduleSummaries extends SchedulesAnswer, Page {
+  /** The runs of each schedule, in the same order. */
+  readonly histories: readonly HistoryAnswer['runs'][];
+  /** The name of the lock that each run in progress holds, by the token of the run. Revoking that lock ends the run. */
+  readonly runLocks: Readonly<Record<number, string>>;
+}
+
 export interface RemoveScheduleAnswer {
   /** False if the schedule did not exist. */
   readonly isRemoved: boolean;
@@ -178,6 +188,8 @@ export interface JobKindsAnswer {
 
 export interface JobsAnswer extends Page {
   readonly jobs: readonly JobStatus[];
+  /** Each job that changes after this answer gets a greater version than this one. */
+  readonly latestVersion: number;
 }
 
 export interface JobAnswer {
@@ -185,7 +197,7 @@ export interface JobAnswer {
 }
 
 export interface JobChangeAnswer {
-  /** False if the job did not exist. Also false for `retry` if the job has not failed, and for `run-now` if it waits for no date or backoff. */
+  /** False if the job did not exist, or had another version than `if`. Also false for `retry` if the job has not failed, and for `run-now` if it waits for no date or backoff. */
   readonly isChanged: boolean;
 }
 
@@ -206,8 +218,8 @@ export interface JobPauseAnswer {
 
 export interface JobSummaries extends Page {
   /**
-   * Overdue kinds come first, then paused ones, then those with failed jobs. With the token, `first` has up to five running and five failed
-   * jobs for each of the first ten kinds.
+   * The kinds that have jobs, a worker or a pause. Overdue kinds come first, then paused ones, then those with failed jobs. With the token, `first`
+   * has up to five running and five failed jobs for each of the first ten kinds.
    */
   readonly kinds: readonly (JobKindStatus & { readonly first: readonly Omit<JobStatus, 'data'>[] })[];
 }
@@ -350,11 +362,10 @@ export interface Overview {
   readonly clusterName: string;
   /** Which of these four features the node runs. Whether it has maps shows in the field `maps` instead. */
   readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
-  /** The locks of the application. Those that elections and schedules use internally are left out. */
+  /** The locks of the application, those with waiters and old ones first. Those that elections and schedules use internally are left out. */
   readonly locks: LocksAnswer | null;
   readonly elections: ElectionsAnswer | null;
-  /** Overdue schedules come first. `histories` has the runs of each schedule, in the same order. */
-  readonly schedules: (SchedulesAnswer & Page & { readonly histories: readonly HistoryAnswer['runs'][] }) | null;
+  readonly schedules: ScheduleSummaries | null;
   /** Absent if schedules are off. */
   readonly jobs?: JobSummaries | null;
   readonly presence: PresenceAnswer | null;
@@ -364,6 +375,8 @@ export interface Overview {
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */
   readonly showsValues: boolean;
+  /** The time on the clock of the answering node, as an ISO 8601 string. */
+  readonly now: string;
 }
 
 /** The lines that any stream can have. `alive` comes once a second, and `error` ends the stream. */

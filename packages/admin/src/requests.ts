@@ -107,6 +107,8 @@ export interface MapLimitsRequest {
 export interface JobChangeRequest {
   readonly kind: string;
   readonly key: string;
+  /** The version that the job must have. */
+  readonly if?: number;
   /** For `/api/jobs/cancel`: the job must be in this state. */
   readonly state?: 'waiting' | 'running' | 'failed';
 }
@@ -118,6 +120,10 @@ export interface JobBatchRequest {
   readonly state?: 'waiting' | 'running' | 'failed';
   /** Selects the jobs of this group. */
   readonly group?: string;
+  /** Selects the jobs whose keys begin with this text. It excludes `group`, and cannot cancel waiting jobs. */
+  readonly prefix?: string;
+  /** For `/api/jobs/cancel-all`, unless the jobs wait: the `latestVersion` of a list. Spares the jobs that have changed or failed since that list. */
+  readonly versionMax?: number;
   /** The `after` of the previous answer. */
   readonly after?: string;
 }

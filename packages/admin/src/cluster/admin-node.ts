@@ -6,6 +6,7 @@ import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import { ProblemLog } from '@paxakos/logging/internal';
 import type { Schedules } from '@paxakos/schedules';
+import type { OverviewSource } from '@paxakos/schedules/internal';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
@@ -199,6 +200,7 @@ export class AdminNode {
     const { committed, clusterId, id, members } = this.host.node;
     const isVoter = members.all.some((member) => member.id === id && member.votes !== false);
     const processes = this.host.uses.sharedMember?.processes?.();
+    const handledKinds = handledKindsOf(this.host);
     const held = heldChange(this.host);
     const votes =
       participation.type === 'partiallyActive' ? participation.from <= committed + 1 : participation.type === 'active';
@@ -216,9 +218,24 @@ export class AdminNode {
       lagRounds,
       hears: heard.map((member) => member.id),
       ...(processes && { processes }),
+      ...(handledKinds.length > 0 && { handledKinds }),
       problems: held === undefined ? details : [...details, held],
     };
   }
+}
+
+/** A status must fit into one message to another member, so its kinds of jobs have at most this many characters in total. */
+const kindsLengthMax = 4_096;
+
+function handledKindsOf({ uses }: AdminHost): readonly string[] {
+  const kinds: string[] = [];
+  let length = 0;
+  for (const kind of (uses.schedules as OverviewSource | undefined)?.handledKinds ?? []) {
+    length += JSON.stringify(kind).length;
+    if (length > kindsLengthMax) break;
+    kinds.push(kind);
+  }
+  return kinds;
 }
 
 /** Returns the refusal for a node that reaches no majority. */

@@ -122,5 +122,7 @@ const isStatus = (value: unknown): value is NodeStatus =>
   [value.appliedRound, value.lagRounds].every(Number.isSafeInteger) &&
   [value.hears, value.awaitedMembers ?? []].every(Array.isArray) &&
   (value.processes === undefined || (Array.isArray(value.processes) && value.processes.every(isPlain))) &&
+  (value.handledKinds === undefined ||
+    (Array.isArray(value.handledKinds) && value.handledKinds.every((kind) => typeof kind === 'string'))) &&
   Array.isArray(value.problems) &&
   value.problems.every(isProblem);

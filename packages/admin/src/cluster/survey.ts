@@ -92,6 +92,12 @@ export class Survey {
     };
   }
 
+  /** The kinds of jobs for which a member has reported a worker. */
+  get handledKinds(): readonly string[] {
+    const { own, reports } = this.#answers;
+    return [own, ...reports.values()].flatMap(({ handledKinds = [] }) => handledKinds);
+  }
+
   /** True if the endpoint of another member is changing the voters. */
   get hasRivalChange(): boolean {
     return [...this.#answers.reports.values()].some((report) => report.isChangingMembers);

@@ -17,7 +17,21 @@ const routinePaths: readonly string[] = [
   '/api/map/check-set',
 ];
 /** Only these fields of a request are logged, so the values of maps never appear in the log. */
-const loggedFields = ['kind', 'map', 'name', 'id', 'member', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
+const loggedFields = [
+  'kind',
+  'map',
+  'name',
+  'id',
+  'member',
+  'to',
+  'key',
+  'group',
+  'prefix',
+  'state',
+  'if',
+  'token',
+  'force',
+];
 const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];
 
 export type ActionEnd = { readonly answer: unknown } | { readonly error: ErrorAnswer };

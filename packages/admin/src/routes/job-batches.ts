@@ -1,10 +1,11 @@
 // Changes all jobs of a kind or of a group that are in one state. Each request handles one batch, so its time and memory are bounded.
-import { isPaxakosError } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import type { JobStatus, ListJobsOptions } from '@paxakos/schedules';
 import type { JobBatchAnswer } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { cursorIn, cursorTextOf, type JobCursor } from './job-cursor.ts';
+import { findJobs } from './job-search.ts';
 
 type Change = 'cancel' | 'retry' | 'runNow';
 
@@ -38,6 +39,8 @@ class JobBatch {
   readonly #change: Change;
   readonly #kind: string;
   readonly #state: JobStatus['state'];
+  /** If set, the batch spares each job with a greater version, because that job has changed since the operator saw the list. */
+  readonly #versionMax: number | undefined;
   readonly #refusals: string[] = [];
   #count = 0;
 
@@ -46,6 +49,11 @@ class JobBatch {
     this.#change = change;
     this.#kind = call.fields.text('kind');
     this.#state = change === 'runNow' ? 'waiting' : (call.fields.text('state', 'failed') as 'failed');
+    this.#versionMax = call.fields.integer('versionMax', 0, Number.MAX_SAFE_INTEGER);
+    // The waiting jobs of a group are cancelled together. A job that was spared would start without those ahead of it.
+    for (const name of ['prefix', 'versionMax'])
+      if (change === 'cancel' && this.#state === 'waiting' && call.fields.any(name) !== undefined)
+        throw new InvalidError(name, call.fields.any(name), 'leave it out to cancel waiting jobs');
   }
 
   async run(): Promise<JobBatchAnswer> {
@@ -92,24 +100,28 @@ class JobBatch {
     return undefined;
   }
 
-  #list(range: ListJobsOptions): Promise<readonly JobStatus[]> {
-    const { signal } = this.#call;
-    return this.#call.node.use('schedules').jobs(this.#kind, { ...range, state: this.#state, signal });
+  #list(range: ListJobsOptions & { limit: number }): Promise<readonly JobStatus[]> {
+    return findJobs(this.#call, { ...range, state: this.#state });
   }
 
   /** Changes `width` jobs at a time. */
   async #changeEach(jobs: readonly JobStatus[], width = changesMax): Promise<void> {
     for (let at = 0; at < jobs.length; at += width) {
-      const results = await Promise.all(jobs.slice(at, at + width).map(({ key }) => this.#changeOne(key)));
+      const results = await Promise.all(jobs.slice(at, at + width).map((job) => this.#changeOne(job)));
       this.#count += results.filter(Boolean).length;
     }
   }
 
-  async #changeOne(key: string): Promise<boolean> {
+  async #changeOne({ key, version }: JobStatus): Promise<boolean> {
+    if (version > (this.#versionMax ?? version)) return false;
     const change = this.#change;
     // These conditions spare a job that was planned again after the listing.
     const conditions = { cancel: { state: this.#state }, runNow: { onlyRetry: true }, retry: {} };
-    const options = { ...conditions[change], signal: this.#call.signal };
+    const options = {
+      ...conditions[change],
+      ...(this.#versionMax !== undefined && { if: version }),
+      signal: this.#call.signal,
+    };
     const schedules = this.#call.node.use('schedules');
     try {
       return await schedules[change](this.#kind, key, options);
@@ -135,7 +147,7 @@ export const jobBatchRoutes: readonly Route[] = (['retry', 'cancel', 'runNow'] a
   method: 'POST',
   path: `/api/jobs/${change === 'runNow' ? 'run-now' : change}-all`,
   access: 'token',
-  fields: change === 'cancel' ? ['kind', 'state', 'group', 'after'] : ['kind', 'group', 'after'],
+  fields: ['kind', 'group', 'prefix', 'after', ...(change === 'cancel' ? ['state', 'versionMax'] : [])],
   async answer(call): Promise<JobBatchAnswer> {
     call.node.use('schedules');
     const batch = new JobBatch(call, change);

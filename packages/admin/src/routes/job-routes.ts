@@ -1,4 +1,5 @@
-import type { JobStatus, Schedules } from '@paxakos/schedules';
+import { currentMaps } from '@paxakos/coordination/internal/jobs';
+import type { JobKindStatus, JobStatus, Schedules } from '@paxakos/schedules';
 import type {
   JobAnswer,
   JobChangeAnswer,
@@ -9,29 +10,47 @@ import type {
 } from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { boundedPage } from './bounded-page.ts';
+import { findJobs } from './job-search.ts';
+import type { OverviewRange } from './overview-range.ts';
 
 /** The overview shows this many running and this many failed jobs for each of the first `sampledKindsMax` kinds. */
 const samplesMax = 5;
 const sampledKindsMax = 10;
 const pageLengthMax = 500;
 
+const withoutJobs = { waiting: 0, due: 0, delayed: 0, running: 0, failed: 0, nextAt: null, oldestDueAt: null };
+
+/** Adds the kinds that have a worker, but no job. The result is sorted by name, so a kind keeps its position while its jobs come and go. */
+export function withIdleKinds(kinds: readonly JobKindStatus[], handled: readonly string[]): readonly JobKindStatus[] {
+  const idle = handled.map((kind): JobKindStatus => ({ kind, ...withoutJobs, isOverdue: false }));
+  const byName = new Map([...idle, ...kinds].map((status) => [status.kind, status]));
+  return [...byName.values()].sort((one, other) => (one.kind < other.kind ? -1 : 1));
+}
+
 /** Summarises the kinds of jobs. The keys of jobs often name a person, so sample jobs need the token, like the keys of maps. */
-export async function jobOverview(call: Call, limit: number, signal: AbortSignal): Promise<JobSummaries> {
+export async function jobOverview(
+  call: Call,
+  kinds: readonly JobKindStatus[],
+  { limit, offset, prefix }: OverviewRange,
+  signal: AbortSignal,
+): Promise<JobSummaries> {
   const schedules = call.node.use('schedules');
-  const all = (await schedules.jobKinds({ signal })).toSorted(
-    (one, other) =>
-      Number(other.isOverdue) - Number(one.isOverdue) ||
-      Number(other.isPaused ?? false) - Number(one.isPaused ?? false) ||
-      Math.sign(other.failed) - Math.sign(one.failed),
-  );
-  const summaries = all.slice(0, limit).map(async (counts, at) => {
+  const all = kinds
+    .filter(({ kind }) => kind.startsWith(prefix))
+    .sort(
+      (one, other) =>
+        Number(other.isOverdue) - Number(one.isOverdue) ||
+        Number(other.isPaused ?? false) - Number(one.isPaused ?? false) ||
+        Math.sign(other.failed) - Math.sign(one.failed),
+    );
+  const summaries = all.slice(offset, offset + limit).map(async (counts, at) => {
     const states = call.hasToken && at < sampledKindsMax ? (['running', 'failed'] as const) : [];
     const pages = states
       .filter((state) => counts[state] > 0)
       .map((state) => schedules.jobs(counts.kind, { state, limit: samplesMax, signal }));
     return { ...counts, first: (await Promise.all(pages)).flat().map(({ data: _data, ...job }) => job) };
   });
-  return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
+  return { kinds: await Promise.all(summaries), hasMore: all.length > offset + limit, isStale: false };
 }
 
 async function schedulesOf(call: Call): Promise<Schedules> {
@@ -45,15 +64,14 @@ async function listKinds(call: Call): Promise<JobKindsAnswer> {
 }
 
 async function listJobs(call: Call): Promise<JobsAnswer> {
-  const { fields, signal } = call;
-  const [kind, limit] = [fields.text('kind'), fields.integer('limit', 1, pageLengthMax) ?? 100];
-  const found = await (await schedulesOf(call)).jobs(kind, {
-    ...fields.some('state', 'group', 'after'),
-    limit: limit + 1,
-    signal,
-  });
+  const { fields, node } = call;
+  const limit = fields.integer('limit', 1, pageLengthMax) ?? 100;
+  const range = { ...fields.some('state', 'group'), after: fields.text('after', ''), limit: limit + 1 };
+  await schedulesOf(call);
+  const latestVersion = currentMaps(node.host)?.lastJobVersion ?? 0;
+  const found = await findJobs(call, range);
   const { items, hasMore } = boundedPage(found, limit, (job: JobStatus) => job);
-  return { jobs: items, hasMore, isStale: false };
+  return { jobs: items, hasMore, isStale: false, latestVersion };
 }
 
 async function getJob(call: Call): Promise<JobAnswer> {
@@ -66,12 +84,12 @@ const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = chang
   method: 'POST',
   path: `/api/jobs/${verb}`,
   access: 'token',
-  fields: change === 'cancel' ? ['kind', 'key', 'state'] : ['kind', 'key'],
+  fields: change === 'cancel' ? ['kind', 'key', 'if', 'state'] : ['kind', 'key', 'if'],
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
     const schedules = await schedulesOf(call);
-    return { isChanged: await schedules[change](kind, key, { ...fields.some('state'), signal }) };
+    return { isChanged: await schedules[change](kind, key, { ...fields.some('if', 'state'), signal }) };
   },
 });
 
@@ -93,7 +111,7 @@ export const jobRoutes: readonly Route[] = [
     method: 'GET',
     path: '/api/jobs/list',
     access: 'token',
-    fields: ['kind', 'state', 'group', 'after', 'limit'],
+    fields: ['kind', 'state', 'group', 'prefix', 'after', 'limit'],
     answer: listJobs,
   },
   { method: 'GET', path: '/api/jobs/get', access: 'token', fields: ['kind', 'key'], answer: getJob },

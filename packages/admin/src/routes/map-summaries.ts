@@ -4,6 +4,7 @@ import type { MapSizesAnswer, MapSummaries, MapSummary } from '../answers.ts';
 import type { Call } from '../http/route.ts';
 import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
+import type { OverviewRange } from './overview-range.ts';
 import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
 /** The internal statistics of the maps, which the metrics read too. The status page needs only the number of evicted values per map. */
@@ -19,9 +20,9 @@ const valueBytesMax = 256;
 const namesMax = 10_000;
 
 /** Returns the first names of the application's maps. */
-function firstNames(all: Iterable<string>, count: number): string[] {
+function firstNames(all: Iterable<string>, count: number, prefix = ''): string[] {
   const names: string[] = [];
-  for (const name of all) if (!isLibraryMap(name) && names.push(name) >= namesMax) break;
+  for (const name of all) if (name.startsWith(prefix) && !isLibraryMap(name) && names.push(name) >= namesMax) break;
   return names.sort().slice(0, count);
 }
 
@@ -67,10 +68,13 @@ export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAn
   return { maps, hasMore: maps.length >= namesMax, isStale };
 }
 
-/** Summarises the first `limit` maps that the routes can use. Keys and values are included only with the token. */
-export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
+/** Summarises a page of the maps that the routes can use. Keys and values are included only with the token. */
+export async function mapSummaries(call: Call, range: OverviewRange, isStale: boolean): Promise<MapSummaries> {
+  const { limit, offset, prefix } = range;
   const look = (state: unknown): MapOutline[] =>
-    firstNames(namesIn(call, state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
+    firstNames(namesIn(call, state), offset + limit + 1, prefix)
+      .slice(offset)
+      .map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
   const outlines = await inTimeSlice(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
   const { evictions } = (await probeOf(call)?.read()) ?? {};

@@ -4,6 +4,7 @@ import type { OverviewSource } from '@paxakos/schedules/internal';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import type { OverviewRange } from './overview-range.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
 
 async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
@@ -16,11 +17,15 @@ async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<Hi
   return call.hasToken ? runs : runs.map(plainRun);
 }
 
-export async function scheduleOverview(call: Call, signal: AbortSignal): Promise<Overview['schedules']> {
-  const first = await (call.node.use('schedules') as Schedules & OverviewSource).overview({ signal });
+export async function scheduleOverview(
+  call: Call,
+  { offset, prefix }: OverviewRange,
+  signal: AbortSignal,
+): Promise<Overview['schedules']> {
+  const first = await (call.node.use('schedules') as Schedules & OverviewSource).overview({ offset, prefix, signal });
   if (call.hasToken) return { ...first, isStale: false };
   const histories = first.histories.map((runs) => runs.map(plainRun));
-  return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };
+  return { ...first, schedules: first.schedules.map(plainSchedule), histories, isStale: false };
 }
 
 async function demandSchedules({ node, signal }: Call): Promise<void> {

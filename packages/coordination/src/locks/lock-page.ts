@@ -13,6 +13,16 @@ export interface PageRequest {
   readonly limit: number;
 }
 
+/** The request of an operator. */
+interface LockRange extends PageRequest {
+  /** The number of locks to skip. */
+  readonly offset?: number;
+  /** Omits the locks whose names begin with this text. */
+  readonly except?: string;
+  /** Lists only the application's own locks, those with waiters and old ones first. `after` does not apply to that order. */
+  readonly urgentFirst?: boolean;
+}
+
 export interface LockPage {
   readonly locks: readonly LockStatus[];
   readonly hasMore: boolean;
@@ -22,6 +32,8 @@ export interface LockPage {
 const claimsMax = 1_000;
 /** The sorted index of lock names survives at least this many changes of names after a page of locks was last read from it. */
 const spareChanges = 1_024;
+
+const builtInPrefixes = Object.values(reservedNames).map(({ locks }) => locks.prefix);
 
 interface NameIndex {
   readonly names: SortedKeys;
@@ -34,22 +46,55 @@ interface NameIndex {
 const indexes = new WeakMap<LeaseTable, NameIndex>();
 
 /** Returns the first locks that a request selects, in the order of their names. */
-export function lockPage(
+export function lockPage(table: LeaseTable, request: PageRequest, clock: Clock): LockPage {
+  return pageOf(table, sortedNames(table, request), request, clock);
+}
+
+function pageOf(
   table: LeaseTable,
-  { prefix, after, limit }: PageRequest,
+  names: Iterable<string>,
+  { limit, offset = 0 }: Pick<LockRange, 'limit' | 'offset'>,
   clock: Clock,
-  except?: string,
 ): LockPage {
   const locks: LockStatus[] = [];
   let claims = 0;
-  for (const name of namesFrom(indexOf(table).names, after < prefix ? prefix : `${after}\0`, except)) {
-    if (!name.startsWith(prefix)) break;
+  let position = 0;
+  for (const name of names) {
+    position += 1;
+    if (position <= offset) continue;
     if (locks.length >= limit || claims >= claimsMax) return { locks, hasMore: true };
     const status = lockStatus(table, name, clock);
     locks.push(status);
     claims += status.holders.length + status.waiters.length;
   }
   return { locks, hasMore: false };
+}
+
+function* sortedNames(table: LeaseTable, { prefix, after }: PageRequest, except?: string): Iterable<string> {
+  for (const name of namesFrom(indexOf(table).names, after < prefix ? prefix : `${after}\0`, except)) {
+    if (!name.startsWith(prefix)) return;
+    yield name;
+  }
+}
+
+/** Yields the application's locks that begin with `prefix`: first those with waiters, and then the others. In both parts, the oldest come first. */
+function* urgentNames(table: LeaseTable, prefix: string): Iterable<string> {
+  const isSelected = (name: string): boolean =>
+    name.startsWith(prefix) && !builtInPrefixes.some((each) => name.startsWith(each));
+  // Tokens increase, so the lowest one belongs to the oldest holder.
+  const tokenOf = (name: string): number => table.holderOf(name)?.token ?? Number.MAX_SAFE_INTEGER;
+  const contended = Array.from(table.contendedNames())
+    .filter(isSelected)
+    .map((name) => ({ name, token: tokenOf(name) }))
+    .sort((one, other) => one.token - other.token);
+  const seen = new Set(contended.map(({ name }) => name));
+  yield* seen;
+  for (const { names } of table.claims())
+    for (const name of names) {
+      if (seen.has(name) || !isSelected(name)) continue;
+      seen.add(name);
+      yield name;
+    }
 }
 
 /** Yields the names from `first` on, in order. Skips all names that begin with `except` in one step. */
@@ -61,9 +106,13 @@ function* namesFrom(names: SortedKeys, first: string, except: string | undefined
   }
 }
 
-/** Yields the lock name of each presence group whose name comes after `after`, in the order of the names. */
-export function groupLocksAfter(table: LeaseTable, after: string): Iterable<string> {
-  return indexOf(table).groups.from(`${reservedNames.presence.locks.prefix}${after}\0`);
+/** Yields the lock name of each presence group whose name comes after `after` and begins with `prefix`, in the order of the names. */
+export function* groupLocksAfter(table: LeaseTable, after: string, prefix = ''): Iterable<string> {
+  const own = reservedNames.presence.locks.prefix;
+  for (const name of indexOf(table).groups.from(own + (after < prefix ? prefix : `${after}\0`))) {
+    if (!name.startsWith(own + prefix)) return;
+    yield name;
+  }
 }
 
 function indexOf(table: LeaseTable): NameIndex {
@@ -95,14 +144,9 @@ function newIndex(table: LeaseTable): NameIndex {
   return index;
 }
 
-/**
- * Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. It omits the locks
- * whose names begin with `except`.
- */
-export function locksIn(
-  state: unknown,
-  range: { readonly prefix: string; readonly after: string; readonly limit: number; readonly except?: string },
-  clock: Clock,
-): { readonly locks: readonly LockStatus[]; readonly hasMore: boolean } {
-  return lockPage(combinedState(state).leases, range, clock, range.except);
+/** Returns a page of the locks in a coordinated state, by default ordered by name. A page ends early once it has 1,000 holders and waiters. */
+export function locksIn(state: unknown, range: LockRange, clock: Clock): LockPage {
+  const table = combinedState(state).leases;
+  const names = range.urgentFirst ? urgentNames(table, range.prefix) : sortedNames(table, range, range.except);
+  return pageOf(table, names, range, clock);
 }

@@ -20,10 +20,13 @@ export function groupsIn(state: unknown, after: string, limit: number): readonly
   return groups;
 }
 
-/** Yields the groups after the name `after`, and builds each only when it is taken. */
-export function* eachGroupIn(state: unknown, after: string): Iterable<PresenceGroup> {
+/** Yields the groups after the name `after` that begin with `prefix`, without the first `offset`. It builds each only when it is taken. */
+export function* eachGroupIn(state: unknown, after: string, prefix = '', offset = 0): Iterable<PresenceGroup> {
   const leases = leasesIn(state);
-  for (const lock of groupLocksAfter(leases, after)) {
+  let position = 0;
+  for (const lock of groupLocksAfter(leases, after, prefix)) {
+    position += 1;
+    if (position <= offset) continue;
     const roster = new Roster();
     roster.apply({ claims: holdersIn(leases, lock) });
     yield { name: groupOf(lock) as string, entries: roster.entries };
