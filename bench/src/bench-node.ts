@@ -75,7 +75,7 @@ export class BenchNode extends Participant implements AsyncDisposable {
       storage: directory === undefined ? volatileStorage() : fsStorage({ directory }),
     };
     if (kind === 'json') {
-      const node = await startNode(common);
+      const node = await startNode({ ...common, storage: directory ?? common.storage });
       return new BenchNode(node, jsonAppend(node));
     }
     const options = { ...common, codec: operationCodec };

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { type BusName, busNameOf, busNames } from './bench-bus.ts';
 import { type CompareOptions, compareFlags, compareOptionsOf, positive } from './compare/compare-options.ts';
+import { type FeatureOptions, featureFlags, featureOptionsOf } from './features/feature-options.ts';
 import { type PartName, partNames } from './one-machine/parts.ts';
 
 /** The options of the benchmark. */
@@ -30,6 +31,8 @@ export interface BenchOptions {
   readonly metrics: boolean;
   /** If true, measures what the guard against edits costs. */
   readonly editGuard: boolean;
+  /** If set, times each feature through each interface. */
+  readonly features: FeatureOptions | undefined;
   /** If set, compares this library with its peers and with the floor. */
   readonly peers: CompareOptions | undefined;
   /** If set, measures nothing, and writes the report in this file into `bench/README.md` and the plots of the manual. */
@@ -38,7 +41,8 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine [--tarballs FOLDER], --tools, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--features [--only NAME,NAME] [--via NAME,NAME] [--tarballs FOLDER] [--against FOLDER] [--write], ' +
+  '--one-machine [--tarballs FOLDER], --tools, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all], --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -52,8 +56,6 @@ const flags = {
   maps: { type: 'boolean', default: false },
   starts: { type: 'boolean', default: false },
   tarballs: { type: 'string' },
-  jobs: { type: 'boolean', default: false },
-  stores: { type: 'boolean', default: false },
   tools: { type: 'boolean', default: false },
   memory: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
@@ -65,6 +67,7 @@ const flags = {
   metrics: { type: 'boolean', default: false },
   page: { type: 'string' },
   ...compareFlags,
+  ...featureFlags,
 } as const;
 
 const aloneKinds = ['one-machine', 'takeover', ...partNames];
@@ -73,7 +76,7 @@ function checkAlone(given: readonly string[]): void {
   const kind = aloneKinds.find((name) => given.includes(name));
   const permitted = [kind, 'scale', 'tarballs', ...(kind === 'starts' ? ['all'] : [])];
   if (kind === undefined && given.includes('tarballs'))
-    throw new Error(`--tarballs needs one of --${aloneKinds.join(', --')}`);
+    throw new Error(`--tarballs needs one of --${aloneKinds.join(', --')}, --features`);
   if (kind !== undefined && given.some((name) => !permitted.includes(name)))
     throw new Error(`--${kind} can be combined only with --scale and --tarballs: leave out the other options`);
 }
@@ -88,8 +91,9 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    checkAlone(given);
-    const peers = compareOptionsOf(values, given);
+    const features = featureOptionsOf(values, given);
+    if (features === undefined) checkAlone(given);
+    const peers = features === undefined ? compareOptionsOf(values, given) : undefined;
     const { bus = 'tcp', all, idle, raw, reads, authenticated: isAuthenticated } = values;
     const scale = positive('scale', values.scale);
     const compared = all && values.bus !== undefined ? bus.split(',').map(busNameOf) : busNames;
@@ -130,6 +134,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       reads,
       editGuard: values['edit-guard'],
       metrics: values.metrics,
+      features,
       peers,
       page: values.page,
     };

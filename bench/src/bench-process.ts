@@ -2,6 +2,8 @@
 import type { BenchNode } from './bench-node.ts';
 import type { BenchClient, BenchMember, BenchReplica } from './compare/coordinator.ts';
 import type { FloorFollower, FloorLeader } from './compare/floor.ts';
+import type { Caller } from './features/caller.ts';
+import type { RedisRoutes } from './features/redis-routes.ts';
 import type { BusyMember } from './memory/busy-member.ts';
 import type { BankReplica } from './overlap/bank-replica.ts';
 import type { BullmqClient } from './peers/bullmq-client.ts';
@@ -28,6 +30,8 @@ export interface Programs {
   readonly bullmq: typeof BullmqClient;
   readonly web: typeof WebServer;
   readonly busy: typeof BusyMember;
+  readonly caller: typeof Caller;
+  readonly redisRoutes: typeof RedisRoutes;
 }
 
 /** A process loads only the code of its own participant, so that its memory is that of a real program. */
@@ -47,6 +51,8 @@ const programs: { readonly [Name in keyof Programs]: () => Promise<Programs[Name
   bullmq: async () => (await import('./peers/bullmq-client.ts')).BullmqClient,
   web: async () => (await import('./stores/web-server.ts')).WebServer,
   busy: async () => (await import('./memory/busy-member.ts')).BusyMember,
+  caller: async () => (await import('./features/caller.ts')).Caller,
+  redisRoutes: async () => (await import('./features/redis-routes.ts')).RedisRoutes,
 };
 
 /** The method of the first request is the name of a program. */

@@ -3,11 +3,12 @@ import type { BusName } from './bench-bus.ts';
 import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { compare, machine } from './compare/compare.ts';
-import { printJobs } from './large/print-jobs.ts';
+import { printFeatures } from './features/print-features.ts';
 import { printStarts } from './large/print-starts.ts';
 import { printMemory } from './memory/print-memory.ts';
 import type { PartName } from './one-machine/parts.ts';
 import { printTools } from './one-machine/print-tools.ts';
+import { runInstalled } from './other-build.ts';
 import { printEditGuardCost } from './print-edit-guard-cost.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
@@ -17,9 +18,7 @@ import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
 import { rawRate } from './raw-rate.ts';
-import { runInstalled } from './run-installed.ts';
 import type { Load, LoadResult } from './run-load.ts';
-import { printStores } from './stores/print-stores.ts';
 import type { NodeUsage } from './usage-meter.ts';
 
 const rawFrames = 200_000;
@@ -91,8 +90,6 @@ async function printTable(buses: readonly BusName[], { isDurable, scale }: Bench
 const printers: Readonly<Record<PartName, (options: BenchOptions) => Promise<void>>> = {
   tools: printTools,
   replicas: printReplicas,
-  stores: printStores,
-  jobs: printJobs,
   overlap: printOverlap,
   starts: printStarts,
   maps: printMaps,
@@ -111,6 +108,7 @@ async function main(options: BenchOptions): Promise<void> {
   // The library for plots takes long to load.
   if (options.page !== undefined) (await import('./page/write-page.ts')).writePage(options.page);
   else if (options.peers !== undefined) await compare(options.peers);
+  else if (options.features !== undefined) await printFeatures(options.features);
   else if (options.idle) await printIdle(options);
   else if (options.tarballs !== undefined)
     process.exitCode = await runInstalled(options.tarballs.folder, options.tarballs.args);

@@ -6,8 +6,6 @@ export type OperationName =
   | 'append'
   | 'set'
   | 'get'
-  | 'firstGet'
-  | 'repeatedGet'
   | 'lock'
   | 'watch'
   | 'transaction'
@@ -27,6 +25,14 @@ export const keyOf = (index: number): string => keys[index % keys.length] as str
 /** So many that no two calls in flight want the same lock. */
 const lockNames = Array.from({ length: 4_096 }, (_, index) => `lock-${index}`);
 export const lockNameOf = (index: number): string => lockNames[index % lockNames.length] as string;
+
+/** Returns the peak of the resident memory of this process, in MB. */
+export function peakMb(): number {
+  // On Linux, `maxRSS` is at least the size that the parent had when it started this process.
+  const status = existsSync('/proc/self/status') ? readFileSync('/proc/self/status', 'utf8') : '';
+  const peakKiB = Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? process.resourceUsage().maxRSS);
+  return (peakKiB * 1_024) / 1e6;
+}
 
 /** A participant that can run an empty cron job. */
 export interface Scheduler {
@@ -61,10 +67,7 @@ export abstract class Participant {
 
   /** Returns the resident memory of the process, now and at its peak, in MB. */
   memory(): { readonly nowMb: number; readonly peakMb: number } {
-    // On Linux, `maxRSS` is at least the size that the parent had when it started this process.
-    const status = existsSync('/proc/self/status') ? readFileSync('/proc/self/status', 'utf8') : '';
-    const peakKiB = Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? process.resourceUsage().maxRSS);
-    return { nowMb: process.memoryUsage.rss() / 1e6, peakMb: (peakKiB * 1_024) / 1e6 };
+    return { nowMb: process.memoryUsage.rss() / 1e6, peakMb: peakMb() };
   }
 
   async startProfile(): Promise<void> {

@@ -1,9 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import type { Answer, Programs, Request } from './bench-process.ts';
 import type { Scope } from './scope.ts';
-
-const program = fileURLToPath(new URL('./bench-process.js', import.meta.url));
 
 /** The methods of an object in another process. */
 export type Remote<Local> = {
@@ -18,7 +16,7 @@ export async function startRemote<Name extends keyof Programs>(
   name: Name,
   setup: Parameters<Programs[Name]['start']>[0],
 ): Promise<Remote<Awaited<ReturnType<Programs[Name]['start']>>>> {
-  const child = scope.own(new Child());
+  const child = scope.own(new Child(join(scope.build.programs, 'bench-process.js')));
   await child.call(name, [setup]);
   // An object with a method `then` would count as a promise.
   const get = (_: object, method: string): unknown =>
@@ -27,13 +25,14 @@ export async function startRemote<Name extends keyof Programs>(
 }
 
 class Child implements AsyncDisposable {
-  // Undefined and Infinity survive this serialisation, unlike JSON.
-  readonly #process: ChildProcess = fork(program, { serialization: 'advanced' });
+  readonly #process: ChildProcess;
   readonly #open = new Map<number, (answer: Omit<Answer, 'id'>) => void>();
   readonly #ended: Promise<void>;
   #calls = 0;
 
-  constructor() {
+  constructor(program: string) {
+    // Undefined and Infinity survive this serialisation, unlike JSON.
+    this.#process = fork(program, { serialization: 'advanced' });
     this.#process.on('message', (answer: Answer) => this.#open.get(answer.id)?.(answer));
     this.#ended = new Promise((resolve) => {
       this.#process.once('exit', (code, signal) => {

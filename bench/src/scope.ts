@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { type Build, workspace } from './build.ts';
+
 const remove = (directory: string): void => rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
 
 /** The directories of all open scopes. They share one exit listener, because Node.js warns if there are many. */
@@ -13,9 +15,12 @@ process.once('exit', () => {
 /** Owns a temporary directory, and the processes that use it. Disposing of the scope ends them, and deletes the directory. */
 export class Scope implements AsyncDisposable {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'paxakos-bench-'));
+  /** The build that the processes of this scope run. */
+  readonly build: Build;
   readonly #owned: AsyncDisposable[] = [];
 
-  constructor() {
+  constructor(build: Build = workspace) {
+    this.build = build;
     directories.add(this.directory);
   }
 

@@ -34,8 +34,6 @@ const maps = { bench: true } as const;
 const isHeld = (lock: { readonly isHeld: boolean }): boolean => lock.isHeld;
 const isPayload = (item: { readonly value: unknown } | undefined): boolean => item?.value === payloadText;
 const otherOf = (index: number): string => `other-${index}`;
-/** More keys than the read cache holds, so that `firstGet` never finds its key there. */
-const uncachedKeyCount = 20_000;
 
 /** Uses locks and maps, as a member or as a client. */
 abstract class Coordinator extends Participant {
@@ -52,12 +50,9 @@ abstract class Coordinator extends Participant {
       for await (const change of map.watch(keyOf(index))) return change;
       return undefined;
     };
-    let firstGets = 0;
     this.operations = {
       set: { call: (index) => map.set(keyOf(index), payloadText) },
       get: { call: (index) => map.get(keyOf(index)), isRight: isPayload },
-      firstGet: { call: () => map.get(otherOf(firstGets++ % uncachedKeyCount)), isRight: isPayload },
-      repeatedGet: { call: () => map.get(keyOf(0)), isRight: isPayload },
       watch: { call: watchOnce, isRight: isPayload },
       lock: { call: (index) => api.locks.using(lockNameOf(index), isHeld), isRight: Boolean },
       transaction: { call: (index) => api.maps.transaction(({ bench }) => bench.set(keyOf(index), payloadText)) },
@@ -143,23 +138,16 @@ export class BenchClient extends Coordinator {
 
 /** A process of one machine, with the defaults of `startReplica`. */
 export class BenchReplica extends Coordinator implements Scheduler {
-  readonly #replica: Pick<Replica, 'schedules' | 'stop'>;
+  readonly #replica: Pick<Replica, 'schedules'>;
   #runs = 0;
 
-  private constructor(replica: Api & Pick<Replica, 'schedules' | 'stop'>) {
+  private constructor(replica: Api & Pick<Replica, 'schedules'>) {
     super(replica);
     this.#replica = replica;
   }
 
   static async start(storage: string): Promise<BenchReplica> {
     return new BenchReplica(await startReplica({ storage, maps, schedules: true }));
-  }
-
-  /** Stores the keys that the gets read, and leaves the directory to processes whose code is still cold. */
-  async fillAndStop(): Promise<void> {
-    await this.run('set', { inFlight: keys.length, operations: keys.length });
-    await this.gather({ kind: 'keys', size: keys.length + uncachedKeyCount });
-    await this.#replica.stop();
   }
 
   async schedule(expression: string): Promise<void> {

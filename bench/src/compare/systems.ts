@@ -2,15 +2,7 @@ import { freePort, natsServer, redisServer, type ServerProcess } from '@paxakos/
 import { type HasStatus, ids, leaderFirst, startNodes } from '../bench-cluster.ts';
 import type { BenchNodeSetup } from '../bench-node.ts';
 import { keys, type OperationName } from '../participant.ts';
-import {
-  type ProgramName,
-  startEtcd,
-  startLockfile,
-  startNats,
-  startRedis,
-  startRedlock,
-  startSoleRedis,
-} from '../peers/servers.ts';
+import { type ProgramName, startEtcd, startNats, startRedis, startRedlock } from '../peers/servers.ts';
 import { startRemote } from '../remote.ts';
 import type { Scope } from '../scope.ts';
 import { until } from '../until.ts';
@@ -27,11 +19,7 @@ export type SystemName =
   | 'jetstream'
   | 'kv'
   | 'redis'
-  | 'redlock'
-  | 'replica'
-  | 'sole-redis'
-  | 'sole-redlock'
-  | 'lockfile';
+  | 'redlock';
 
 interface Recipe {
   /** The program that must be installed. */
@@ -52,10 +40,6 @@ export const systems: Readonly<Record<SystemName, Recipe>> = {
   kv: { needs: 'nats-server', start: (scope) => startNats(scope, 'bucket') },
   redis: { needs: 'redis-server', start: startRedis },
   redlock: { needs: 'redis-server', start: startRedlock },
-  replica: { start: startReplicas },
-  'sole-redis': { needs: 'redis-server', start: (scope) => startSoleRedis(scope, 'redis') },
-  'sole-redlock': { needs: 'redis-server', start: (scope) => startSoleRedis(scope, 'redlock') },
-  lockfile: { start: startLockfile },
 };
 
 /** Returns the address of a bus with a port for each node. The buses named `tcp` and `zmq` use Unix sockets instead. */
@@ -110,15 +94,6 @@ async function startCoordination(scope: Scope, crowd?: Crowd): Promise<System> {
     member,
     gather: (place, crowd) => (place === 'client' ? client : member).gather(crowd),
   };
-}
-
-/** Two processes share a directory. The client is the one that does not host, as most processes of a machine do not. */
-async function startReplicas(scope: Scope): Promise<System> {
-  const storage = scope.newDirectory();
-  await (await startRemote(scope, 'replica', storage)).fillAndStop();
-  const leader = await startRemote(scope, 'replica', storage);
-  const client = await startRemote(scope, 'replica', storage);
-  return { roles: async () => ({ leader, client }) };
 }
 
 async function startFloor(scope: Scope): Promise<System> {

@@ -8,7 +8,7 @@ import { megabytes } from '../print-replicas.ts';
 import { Scope } from '../scope.ts';
 import type { Store } from './start-process.ts';
 
-interface Life {
+export interface Life {
   readonly child: ChildProcess;
   /** The time from the start of the process to the end of its first write. */
   readonly ms: number;
@@ -27,9 +27,10 @@ const corners = [
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-async function live(scope: Scope, args: readonly (string | number)[]): Promise<Life> {
+/** Starts a process, and resolves when it has written its keys. */
+export async function live(scope: Scope, args: readonly (string | number)[]): Promise<Life> {
   const startedAt = performance.now();
-  const child = fork(new URL('./start-process.js', import.meta.url), args.map(String));
+  const child = fork(join(scope.build.programs, 'large', 'start-process.js'), args.map(String));
   scope.own({ [Symbol.asyncDispose]: async () => void child.kill('SIGKILL') });
   const ended = new AbortController();
   child.once('exit', (code) => ended.abort(new Error(`the process with the keys has ended with ${code}`)));

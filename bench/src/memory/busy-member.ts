@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { type ClusterMap, startNode, startReplica } from 'paxakos';
+import { peakMb } from '../participant.ts';
 import { runLoad } from '../run-load.ts';
 
 /** A sole member that rewrites its keys as fast as it can. */
@@ -23,6 +24,6 @@ export class BusyMember {
       this.#map.set(`${index % keys}`, randomBytes(valueBytes / 2).toString('hex'));
     await runLoad({ call }, { inFlight: 64, operations: keys });
     await runLoad({ call }, { inFlight: 64, ms });
-    return (process.resourceUsage().maxRSS * 1_024) / 1e6;
+    return peakMb();
   }
 }

@@ -1,3 +1,3 @@
 /** The measurements of one machine, in the order in which `--one-machine` runs them. Each name is also a flag. */
-export const partNames = ['tools', 'replicas', 'stores', 'jobs', 'overlap', 'starts', 'maps', 'memory'] as const;
+export const partNames = ['tools', 'replicas', 'overlap', 'starts', 'maps', 'memory'] as const;
 export type PartName = (typeof partNames)[number];

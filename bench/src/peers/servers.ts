@@ -1,6 +1,5 @@
 // Starts the servers of each peer on the loopback interface, and one client in a process of its own.
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { freePort, natsServer, type RedisServer, redisServer, ServerProcess } from '@paxakos/servers';
 import { ids } from '../bench-cluster.ts';
 import type { Driver, System } from '../compare/system.ts';
@@ -74,17 +73,6 @@ export async function startNats(scope: Scope, store: NatsSetup['store']): Promis
 export async function startSyncedRedis(scope: Scope, directory: string, ...args: string[]): Promise<RedisServer> {
   const settings = '--appendonly yes --appendfsync always --auto-aof-rewrite-percentage 0 --repl-diskless-sync-delay 0';
   return scope.own(await redisServer({ args: [...settings.split(' '), '--dir', directory, ...args] }));
-}
-
-/** One server with syncs. Its client uses a Unix socket, as a replica does. */
-export async function startSoleRedis(scope: Scope, client: 'redis' | 'redlock'): Promise<System> {
-  const path = join(scope.directory, 'redis.sock');
-  const server = await startSyncedRedis(scope, scope.newDirectory(), '--unixsocket', path);
-  return systemOf(await startRemote(scope, client, [path]), [server]);
-}
-
-export async function startLockfile(scope: Scope): Promise<System> {
-  return systemOf(await startRemote(scope, 'lockfile', scope.newDirectory()), []);
 }
 
 /** A primary and two replicas, with syncs. */

@@ -65,7 +65,7 @@ test('bench: says whether a target is met', (t) => {
   t.regex(tableOf(71), /^\| idle .* 71 MB .* NO /m);
 });
 
-test('bench: --tools has a figure for each feature of each tool', async (t) => {
+test('bench: --tools has a figure for each idle cost of each tool', async (t) => {
   const { stdout } = await bench('--tools', '--scale', '0.01');
   t.regex(stdout, /^\| +\| replica +\| Redis with syncs +\| proper-lockfile +\| BullMQ +\|$/m);
   const rows = stdout.split('\n').filter((line) => /^\| [a-z]/.test(line));
@@ -76,8 +76,7 @@ test('bench: --tools has a figure for each feature of each tool', async (t) => {
       .map((cell) => (/^ \d/.test(cell) ? 'x' : '-'))
       .join(''),
   );
-  const calls = ['xxx-', 'xx--', 'xx--', 'x---'];
-  t.deepEqual(forms, [...calls, ...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
+  t.deepEqual(forms, ['xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
 });
 
 test('bench: --tarballs loads paxakos from the tarball, and refuses a folder without one', async (t) => {
@@ -131,6 +130,9 @@ test('bench: refuses a wrong option, and names it', (t) => {
     [['--peers', '--idle'], /--peers cannot be combined with --idle/],
     [['--one-machine', '--idle'], /--one-machine can be combined only with --scale/],
     [['--tarballs', 'tarballs'], /--tarballs needs one of --one-machine/],
+    [['--features', '--only', 'sets'], /unknown name "sets": .* set-64/],
+    [['--features', '--only', 'set', '--write'], /--write needs all figures/],
+    [['--against', 'clone'], /--against needs --features/],
     [['--seconds', '1'], /--seconds needs --peers/],
   ] as const;
   for (const [args, message] of refusals) t.throws(() => parseBenchOptions(args), { message });

@@ -1,0 +1,61 @@
+import { figure, table } from '../compare/report.ts';
+import type { Result } from './measure-row.ts';
+import type { Row } from './row.ts';
+import type { Via } from './stage.ts';
+
+/** A second build counts as faster only beyond this factor, because repetitions differ. */
+const noise = 1.2;
+
+const ratioOf = ({ own, peer }: Result): number => own / peer;
+const rough = (ratio: number): string => ratio.toFixed(ratio < 1 ? 2 : 1);
+
+function amountOf({ unit }: Row, value: number): string {
+  if (unit !== undefined) return `${figure(value)} ${unit}`;
+  return value < 1 ? `${figure(value * 1_000)} µs` : `${figure(value)} ms`;
+}
+
+function targetOf(result: Result): string {
+  const { target, vias } = result.row;
+  if (target === undefined || result.via !== vias[0]) return '';
+  return `${target}: ${ratioOf(result) <= target ? 'met' : 'MISSED'}`;
+}
+
+function changeOf({ row, own, other }: Result): string[] {
+  if (other === undefined) return [];
+  return [amountOf(row, other), `${(own / other).toFixed(2)}${own / other > noise ? ' WORSE' : ''}`];
+}
+
+/** Returns a table with a line for each result. The highest ratio comes first. */
+export function ratioTable(results: readonly Result[]): string {
+  const lines = results
+    .toSorted((one, other) => ratioOf(other) - ratioOf(one))
+    .map((result) => {
+      const { row, via, own, peer } = result;
+      const amounts = [amountOf(row, own), `${row.peer}: ${amountOf(row, peer)}`];
+      return [row.name, via, ...amounts, rough(ratioOf(result)), targetOf(result), ...changeOf(result)];
+    });
+  const ofOther = results.some(({ other }) => other !== undefined) ? ['other build', 'this : other'] : [];
+  return table(['row', 'through', 'paxakos', 'peer', 'ratio', 'target', ...ofOther], lines);
+}
+
+const headings: Readonly<Record<Via, string>> = {
+  startReplica: '`startReplica`',
+  startNode: '`startNode`',
+  connect: '`connect`',
+  cli: 'command line',
+  admin: 'admin route',
+};
+
+/** Returns a table with a line for each row, and a column for each of these interfaces. */
+export function manualTable(results: readonly Result[], vias: readonly Via[]): string {
+  const shown = results.filter(({ via }) => vias.includes(via));
+  const lines = [...new Map(shown.map(({ row, peer }) => [row, peer]))].map(([row, peer]) => {
+    const cells = vias.map((via) => {
+      const result = shown.find((each) => each.row === row && each.via === via);
+      return result === undefined ? '' : `${amountOf(row, result.own)} (${rough(ratioOf(result))})`;
+    });
+    return [row.title, `${row.peer}: ${amountOf(row, peer)}`, ...cells];
+  });
+  const head = ['operation', 'peer', ...vias.map((via) => headings[via])];
+  return [head, head.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
