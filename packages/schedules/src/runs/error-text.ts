@@ -1,5 +1,6 @@
 import { causesOf, thrownText } from '@paxakos/core/internal';
 import { thrownFields } from '@paxakos/core/plugin-kit';
+import { relativeFrames } from './relative-frames.ts';
 
 /**
  * The maximum size of a stored error, and also of its stack, in bytes of JSON. A job may grow by only 8 KiB while the quota is full, and the error
@@ -77,9 +78,9 @@ function framesOf(error: unknown): readonly string[] {
   }
 }
 
-/** Returns the frames of the stack, one in each line, or `undefined` if there are none. */
+/** Returns the frames of the stack, one in each line and with relative paths, or `undefined` if there are none. */
 export const stackOf = (error: unknown): string | undefined =>
-  shortened(framesOf(error).join('\n'), errorBytesMax) || undefined;
+  shortened(relativeFrames(framesOf(error)).join('\n'), errorBytesMax) || undefined;
 
 /** Returns the first frame of the stack that belongs to the application. */
 export const frameOf = (error: unknown): string | undefined =>

@@ -30,6 +30,29 @@ test('a job and a schedule store both ends of each message, and the stack', asyn
   t.true(bytesOf(history[11]?.error) <= 200);
 });
 
+test('a stored stack is the same wherever the program is installed', (t) => {
+  const stackIn = (url: string, path: string): string | undefined => {
+    const frames = [
+      `at send (${path}src/mail.ts:3:9)`,
+      'at Array.map (<anonymous>)',
+      `at async ${url}node_modules/paxakos/job-call.js:1:2`,
+      'at process.processTimers (node:internal/timers:5:7)',
+    ];
+    return stackOf({ stack: ['Error', ...frames].join('\n    ') })?.replaceAll('\\', '/');
+  };
+  const expected = [
+    'at send (src/mail.ts:3:9)',
+    'at Array.map (<anonymous>)',
+    'at async node_modules/paxakos/job-call.js:1:2',
+    'at process.processTimers (node:internal/timers:5:7)',
+  ].join('\n');
+  t.is(stackIn('file:///app/', '/app/'), expected);
+  t.is(stackIn('file:///home/zo%C3%AB/my%20shop%20(2)/', '/home/zoë/my shop (2)/'), expected);
+  t.is(stackIn('file:///C:/shop/', 'C:\\shop\\'), expected);
+  t.is(stackIn('file:///100%25/', '/100%/'), expected);
+  t.notRegex(`${stackOf(new Error())}`, /[( ](file:)?\//);
+});
+
 test('no error exceeds its size, and a long chain keeps its last cause', (t) => {
   const cycle = new Error('x'.repeat(5_000));
   cycle.cause = cycle;
