@@ -6,5 +6,5 @@ export { type InvalidationFeed, type LocalMember, linkOptionNames } from './conn
 export { checkRequest } from './contracts/client-service.ts';
 export { lacksService } from './contracts/cluster-link.ts';
 export type { RecordBatch, Recorded } from './contracts/installed-recipe.ts';
-export { type Observer, Probe } from './contracts/probe.ts';
+export { type ObservedOperation, type Observer, Probe } from './contracts/probe.ts';
 export { untilReady } from './member/until-ready.ts';

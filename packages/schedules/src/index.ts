@@ -9,6 +9,6 @@ export type {
   ListJobsOptions,
   RunNowOptions,
 } from './jobs-api.ts';
-export type { Schedules } from './schedules.ts';
+export type { JobStatusOf, Schedules, SchedulesOf, TypedSchedules } from './schedules.ts';
 export type { RunResult, RunStatus, ScheduledRun, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
 export { type SchedulesOptions, schedules } from './schedules-recipe.ts';

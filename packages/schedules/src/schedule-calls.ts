@@ -1,6 +1,6 @@
-import type { ClusterTime, ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
+import type { ClusterTime, JobsOptions, ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
 import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
-import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
+import { JobSchemas, jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
@@ -117,16 +117,24 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
-  withJobs(): this & JobCalls {
+  withJobs(declared: JobsOptions | undefined): this & JobCalls {
     const parts = this.#parts;
-    const { map: jobs, runs } = jobsBeside(parts.data);
+    const warn = (reason: string): void => parts.reportTrouble({ type: 'warning', reason });
+    const schemas = declared && new JobSchemas(declared, parts.clock, warn);
+    const { map: jobs, runs } = jobsBeside(parts.data, {
+      validData: (kind, data) => (schemas === undefined ? data : schemas.validateAtOnce(kind, data)),
+      trace: () => parts.probe.traceparent?.(),
+    });
     const slicer = new HandlerTimeSlicer(parts.clock, parts.stopping);
     const countRun: JobParts['countRun'] = (kind, outcome) => {
       const label = labelOfRun(kind, outcome);
       if (this.#kindMetrics !== undefined) this.#kindMetrics.countRuns(label, 1);
       else RecordSender.of(parts.link).add('counter', 'job_kind_runs_total', 1, label);
     };
-    const calls = Object.assign(this, jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }));
+    const calls = Object.assign(
+      this,
+      jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }, schemas),
+    );
     return outsideTransactions('schedules', calls, callsOutsideTransactions);
   }
 

@@ -3,6 +3,7 @@ import {
   type ClientService,
   type ClientsNeeds,
   defineRecipe,
+  type JobsOptions,
   type Locks,
   type MemberContext,
   type Recipe,
@@ -11,7 +12,7 @@ import {
   type RecipeMetric,
 } from '@paxakos/coordination';
 import { memberClocksOf, type RecipeData, reservedNames } from '@paxakos/coordination/internal';
-import { checkWithMaps, mapsIn } from '@paxakos/coordination/internal/jobs';
+import { checkJobs, checkWithMaps, mapsIn } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
@@ -30,10 +31,15 @@ import { ScheduleTotals } from './reports/schedule-totals.ts';
 import type { TimeReport } from './runs/cluster-clock.ts';
 import { checkName } from './runs/run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
-import type { Schedules } from './schedules.ts';
+import type { Schedules, SchedulesOf } from './schedules.ts';
 
 /** The options of `schedules`. */
-export interface SchedulesOptions {
+export interface SchedulesOptions<Jobs = unknown> {
+  /**
+   * The kinds of jobs that this process plans or handles. Each key is a kind, and each value is `true` or a schema for its `data`.
+   * @defaultValue any kind, with any data
+   */
+  readonly jobs?: (Jobs & JobsOptions) | undefined;
   /**
    * Returns this member's time, in milliseconds since 1970. A test can replace it. It also applies to `clusterTime` of recipes.
    * @defaultValue `wallNow` of the node's clock, or else `Date.now`
@@ -76,9 +82,13 @@ const jobGauges = {
  * await node.schedules.run('report', '0 3 * * *', ({ scheduledAt }) => writeReport(scheduledAt));
  * ```
  */
+export function schedules<Jobs = unknown>(
+  options?: SchedulesOptions<Jobs>,
+): Recipe<'schedules', SchedulesOf<NoInfer<Jobs>>, SchedulesNeeds>;
 export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', Schedules, SchedulesNeeds> {
-  checkNames('schedules', options, ['wallClock']);
-  const { wallClock } = options;
+  checkNames('schedules', options, ['jobs', 'wallClock']);
+  const { jobs, wallClock } = options;
+  if (jobs !== undefined) checkJobs(jobs);
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
   const ownTimeOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
@@ -91,7 +101,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
         context,
         'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined,
         kindMetrics.get(context.data),
-      ).withJobs(),
+      ).withJobs(jobs),
     services: (context) => servicesOf(context, () => ownTimeOf(context)),
     metrics: {
       ...jobGauges,

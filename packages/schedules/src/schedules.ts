@@ -1,5 +1,13 @@
-import type { SignalOptions } from '@paxakos/coordination';
-import type { JobCalls } from './jobs-api.ts';
+import type { JobData, KnownKind, PlanArguments, SignalOptions } from '@paxakos/coordination';
+import type {
+  CancelJobOptions,
+  HandleOptions,
+  JobCalls,
+  JobRun,
+  JobStatus,
+  ListJobsOptions,
+  RunNowOptions,
+} from './jobs-api.ts';
 import type { RunResult, ScheduledJob, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
 
 /**
@@ -85,3 +93,42 @@ export interface Schedules extends JobCalls {
    */
   history(name: string, options?: SignalOptions): Promise<readonly RunResult[]>;
 }
+
+/** The status of a job of a kind. Its `data` has the type of the schema if the kind is declared. */
+export type JobStatusOf<Jobs, Kind> = Kind extends keyof Jobs
+  ? Omit<JobStatus, 'data'> & { readonly data: JobData<Jobs[Kind]> }
+  : JobStatus;
+
+/**
+ * `Schedules` that know the kinds of jobs. `Jobs` is the type of the option `jobs`. `plan` and `handle` also reject with `InvalidError`
+ * (`PAXAKOS_INVALID`) if the kind is not declared, and `plan` if the schema refuses `data`.
+ */
+export interface TypedSchedules<Jobs> extends Omit<Schedules, Exclude<keyof JobCalls, 'jobKinds'>> {
+  plan<Kind extends keyof Jobs & string>(
+    kind: Kind,
+    key: string,
+    ...options: PlanArguments<Jobs[Kind], SignalOptions>
+  ): Promise<void>;
+  handle<Kind extends keyof Jobs & string, Data = JobData<Jobs[Kind]>>(
+    kind: Kind,
+    handler: (run: JobRun<NoInfer<Data>>) => unknown,
+    options?: HandleOptions<Data>,
+  ): Promise<void>;
+  job<Kind extends string>(
+    kind: KnownKind<Jobs, Kind>,
+    key: string,
+    options?: SignalOptions,
+  ): Promise<JobStatusOf<Jobs, Kind> | undefined>;
+  jobs<Kind extends string>(
+    kind: KnownKind<Jobs, Kind>,
+    options?: ListJobsOptions,
+  ): Promise<readonly JobStatusOf<Jobs, Kind>[]>;
+  cancel<Kind extends string>(kind: KnownKind<Jobs, Kind>, key: string, options?: CancelJobOptions): Promise<boolean>;
+  retry<Kind extends string>(kind: KnownKind<Jobs, Kind>, key: string, options?: SignalOptions): Promise<boolean>;
+  runNow<Kind extends string>(kind: KnownKind<Jobs, Kind>, key: string, options?: RunNowOptions): Promise<boolean>;
+  pauseKind<Kind extends string>(kind: KnownKind<Jobs, Kind>, options?: SignalOptions): Promise<void>;
+  resumeKind<Kind extends string>(kind: KnownKind<Jobs, Kind>, options?: SignalOptions): Promise<void>;
+}
+
+/** The type of `schedules` in a process whose option `jobs` has the type `Jobs`, which is `unknown` without that option. */
+export type SchedulesOf<Jobs> = unknown extends Jobs ? Schedules : TypedSchedules<Jobs>;

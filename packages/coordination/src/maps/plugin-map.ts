@@ -3,6 +3,7 @@ import type { InternalHost } from '@paxakos/core/internal';
 import { currentState } from '../state/combined/coordinated.ts';
 import { jobsMap } from '../state/entries/map-entry.ts';
 import { recipeCodec } from '../state/entries/recipe-codec.ts';
+import type { PlanRules } from '../state/jobs/job-plans.ts';
 import type { ClusterMap } from './calls/cluster-map.ts';
 import type { RunCalls } from './calls/run-calls.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
@@ -37,11 +38,13 @@ export function pluginMap(maps: object, name: string): RecipeData {
 }
 
 /**
- * Returns the map of jobs of the member or client to which `data` belongs. From then on, the transactions of that process may plan jobs.
+ * Returns the map of jobs of the member or client to which `data` belongs. From then on, the transactions of that process may plan jobs, by `rules`.
  * Applications do not need this function.
  */
-export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunCalls } {
-  const jobs = pluginMap(owners.get(data) as object, jobsMap);
+export function jobsBeside(data: RecipeData, rules: PlanRules): RecipeData & { readonly runs: RunCalls } {
+  const maps = owners.get(data) as object;
+  const jobs = pluginMap(maps, jobsMap);
+  openerOf(maps)?.allowPlanning(rules);
   return { ...jobs, runs: runCalls.get(jobs) as RunCalls };
 }
 

@@ -164,7 +164,15 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     return this.#format.readAll(items);
   }
 
-  async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
+  #observed<Result>(call: 'set' | 'increment' | 'delete', work: () => Promise<Result>): Promise<Result> {
+    return this.#parts.probe.observe({ type: 'write', call, map: this.#format.name }, work);
+  }
+
+  set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
+    return this.#observed('set', () => this.#set(key, value, options));
+  }
+
+  async #set(key: string, value: Value, options: SetOptions): Promise<{ readonly version: number }> {
     checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
     const signal = checkedSignal('set', options.signal);
     const transactionOf = this.#conditional('set', key, options);
@@ -191,7 +199,11 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     }
   }
 
-  async increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
+  increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
+    return this.#observed('increment', () => this.#increment(key, by, options));
+  }
+
+  async #increment(key: string, by: number, options: IncrementOptions): Promise<number> {
     this.#format.checkKey(key);
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
     checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
@@ -207,7 +219,11 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
 
   delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
   delete(key: string, options?: DeleteOptions): Promise<void>;
-  async delete(key: string | { readonly prefix: string }, options: DeleteOptions = {}): Promise<unknown> {
+  delete(key: string | { readonly prefix: string }, options: DeleteOptions = {}): Promise<unknown> {
+    return this.#observed('delete', () => this.#delete(key, options));
+  }
+
+  async #delete(key: string | { readonly prefix: string }, options: DeleteOptions): Promise<unknown> {
     const map = this.#format.name;
     const isPrefix = typeof key === 'object' && key !== null;
     checkNames('delete', options, isPrefix ? ['signal'] : ['if', 'signal']);

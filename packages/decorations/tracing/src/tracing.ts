@@ -9,7 +9,7 @@ import {
 } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import type { Probe } from '@paxakos/link/internal';
-import { Spans } from './spans.ts';
+import { activeTraceparent, Spans } from './spans.ts';
 
 /** The options of `tracing` and `traceClient`. */
 export interface TracingOptions {
@@ -21,18 +21,20 @@ export interface TracingOptions {
 }
 
 /** `tracing` traces these decorations if they were added first. */
-export type TracingNeeds = Readonly<Record<'locks' | 'schedules', Need<object, true>>>;
+export type TracingNeeds = Readonly<Record<'locks' | 'maps' | 'schedules', Need<object, true>>>;
 
 /** The parts of a client that `traceClient` uses. */
 export interface TracedClient {
   readonly id: NodeId;
   readonly locks: object;
+  readonly maps: object;
   readonly schedules: object;
   append(entry: never, options?: never): Promise<unknown>;
 }
 
 /**
- * Creates a decoration that makes OpenTelemetry spans for appends, locks and scheduled runs. Add it after `locks` and `schedules`.
+ * Creates a decoration that makes OpenTelemetry spans for appends, locks, writes to maps, jobs and scheduled runs. Add it after `locks`, `maps` and
+ * `schedules`.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @example
@@ -44,9 +46,9 @@ export function tracing(options: TracingOptions = {}): Decoration<'tracing', obj
   const provider = providerOf(options);
   return defineDecoration()({
     name: 'tracing',
-    needs: { locks: optional<object>(), schedules: optional<object>() },
+    needs: { locks: optional<object>(), maps: optional<object>(), schedules: optional<object>() },
     install({ aroundAppend, node, uses }): object {
-      const spans = observe(provider, node.id, [uses.locks, uses.schedules]);
+      const spans = observe(provider, node.id, [uses.locks, uses.maps, uses.schedules]);
       aroundAppend((next) => spans.aroundAppend(next));
       return {};
     },
@@ -54,20 +56,24 @@ export function tracing(options: TracingOptions = {}): Decoration<'tracing', obj
 }
 
 /**
- * Makes a client create OpenTelemetry spans for its appends, locks and scheduled runs, as `tracing` does for a node. Call it once for each client.
+ * Makes a client create OpenTelemetry spans for its calls and its runs, as `tracing` does for a node. Call it once for each client.
  * Returns the client.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  */
 export function traceClient<Client extends TracedClient>(client: Client, options: TracingOptions = {}): Client {
-  const spans = observe(providerOf(options), client.id, [client.locks, client.schedules]);
+  const spans = observe(providerOf(options), client.id, [client.locks, client.maps, client.schedules]);
   return Object.assign(client, { append: spans.aroundAppend(client.append.bind(client) as never) });
 }
 
 function observe(provider: TracerProvider, id: NodeId, apis: readonly (object | undefined)[]): Spans {
   const spans = new Spans(provider, id);
-  for (const api of apis as readonly (Readonly<Record<symbol, Probe | undefined>> | undefined)[])
-    api?.[Symbol.for('paxakos.probe')]?.addObserver(spans.observer);
+  for (const api of apis as readonly (Readonly<Record<symbol, Probe | undefined>> | undefined)[]) {
+    const probe = api?.[Symbol.for('paxakos.probe')];
+    if (probe === undefined) continue;
+    probe.addObserver(spans.observer);
+    probe.traceparent = activeTraceparent;
+  }
   return spans;
 }
 

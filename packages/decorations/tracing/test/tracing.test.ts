@@ -30,14 +30,15 @@ async function traced(kind: 'member' | 'client', globalApi?: typeof trace) {
     .with(clients())
     .with(locks())
     .with(elections())
-    .with(maps({}))
+    .with(maps({ stock: true }))
     .with(schedules({ wallClock: () => Date.UTC(2030, 0) + clock.now }))
     .with(tracing(globalApi ? {} : { tracerProvider }))
     .start();
   const node = await clock.run(starting);
   globalApi?.setGlobalTracerProvider(tracerProvider);
-  const client = kind === 'client' && (await clock.run(connect({ ...common('x'), schedules: true })));
-  const process = (client ? traceClient(client, { tracerProvider }) : node) as typeof node;
+  const client =
+    kind === 'client' && (await clock.run(connect({ ...common('x'), schedules: true, maps: { stock: true } })));
+  const process = (client ? traceClient(client, { tracerProvider }) : node) as unknown as typeof node;
   const tracer = tracerProvider.getTracer('test');
   const inSpan = <Result>(name: string, work: () => Promise<Result>) =>
     tracer.startActiveSpan(name, (span) => work().finally(() => span.end()));
@@ -86,6 +87,51 @@ for (const kind of ['member', 'client'] as const) {
       status: { code: SpanStatusCode.ERROR, message: 'no' },
       attributes: { 'paxakos.schedule.name': 'report', 'paxakos.schedule.attempt': 1, 'error.type': 'RangeError' },
     });
+  });
+
+  test(`tracing: each write to a map has one span, without its key or value, on a ${kind}`, async (t) => {
+    const { process, clock, inSpan, tree, spans } = await traced(kind);
+    const { stock } = process.maps;
+    const request = async () => {
+      await stock.set('SECRET', 'SECRET', { ttlMs: 1_000 });
+      await stock.increment('count');
+      await stock.get('count');
+      await stock.delete('count');
+      await process.maps.transaction((maps) => maps.stock.set('SECRET', 1));
+      await t.throwsAsync(stock.set('SECRET', 2, { if: 'absent' }));
+    };
+    await clock.run(inSpan('request', request));
+    const calls = ['set', 'increment', 'delete', 'transaction', 'set'];
+    t.deepEqual(tree(), [...calls.map((call) => `request > paxakos.map.${call}`), ' > request']);
+    t.like(spans()[4]?.attributes, { 'paxakos.map.name': 'stock', 'error.type': 'PAXAKOS_MAP_CONFLICT' });
+    t.notRegex(JSON.stringify(spans().map(({ attributes, events, status }) => [attributes, events, status])), /SECRET/);
+  });
+
+  test(`tracing: each run of a job links to the request that planned it, on a ${kind}`, async (t) => {
+    const { process, clock, inSpan, tree, spans, span } = await traced(kind);
+    const { schedules, maps } = process;
+    // Both transactions share one attempt, and each job must still get the span of its own request.
+    const inTransaction = (key: string) => inSpan(key, () => maps.transaction((_, { plan }) => plan('mail', key)));
+    const direct = inSpan('direct', () => schedules.plan('mail', 'direct'));
+    await clock.run(Promise.all([direct, inTransaction('first'), inTransaction('second')]));
+    t.true(tree().includes('direct > paxakos.schedule.plan'));
+    const runs: [key: string, spanId: string | undefined][] = [];
+    const send = ({ key }: { key: string }) => {
+      runs.push([key, trace.getActiveSpan()?.spanContext().spanId]);
+      throw new Error('the provider is down');
+    };
+    void schedules.handle('mail', send, { failed: 'retry', attemptsMax: 2 });
+    await clock.until(() => runs.length === 6);
+    await clock.run(new Promise<void>((resolve) => clock.view().after(1_000, resolve)));
+    t.true(await clock.run(schedules.retry('mail', 'first')));
+    await clock.until(() => runs.length === 8);
+    for (const [key, spanId] of runs) {
+      const run = spans().find((each) => each.spanContext().spanId === spanId);
+      const planner = spans().find((each) => each.parentSpanContext?.spanId === span(key)?.spanContext().spanId);
+      const { traceId, spanId: plannerId } = planner?.spanContext() ?? {};
+      t.like(run?.links, [{ context: { traceId, spanId: plannerId, traceFlags: 1 } }]);
+      t.is(run?.parentSpanContext, undefined);
+    }
   });
 
   test(`tracing: no span shows a refused value or entry, on a ${kind}`, async (t) => {

@@ -2,7 +2,12 @@
 export type ObservedOperation =
   /** `'take'`: the wait for locks, whose result is the lock. `'using'`: a whole call of `using`, which contains a `'take'`. */
   | { readonly type: 'take' | 'using'; readonly names: readonly string[] }
-  /** The job of a schedule. */
+  /** A write of the application to one of its maps. */
+  | { readonly type: 'write'; readonly call: 'set' | 'increment' | 'delete'; readonly map: string }
+  | { readonly type: 'transaction' }
+  /** A call of `schedules.plan`. */
+  | { readonly type: 'plan'; readonly kind: string }
+  /** A run of a schedule or of a planned job. */
   | {
       readonly type: 'run';
       readonly name: string;
@@ -10,6 +15,8 @@ export type ObservedOperation =
       readonly attempt: number;
       readonly isTriggered: boolean;
       readonly token: number;
+      /** The `traceparent` that the job has stored when it was planned. */
+      readonly trace?: string | undefined;
     };
 
 /** A function that times or traces an operation. It must call `work` exactly once, without delay, and settle as `work` does. */
@@ -49,6 +56,8 @@ export class Probe {
   readonly read: () => Promise<ProbeReading>;
   /** Adds the job runs that a client has reported to the counts in `jobKinds`. Only the probe of a member's schedules has this function. */
   countJobRuns?: (label: string, count: number) => void;
+  /** Returns the active span as a W3C `traceparent`, if there is one. Only a process with `tracing` has this function. */
+  traceparent?: () => string | undefined;
   #observer: Observer | undefined;
 
   constructor(read: () => Promise<ProbeReading> = async () => ({ limits: {} })) {

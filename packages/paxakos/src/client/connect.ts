@@ -18,12 +18,12 @@ import { type DrainOptions, stopOnSignals } from '../preset/stop-on-signals.ts';
 import { logClientEvent } from './client-log.ts';
 
 /** The options of `connect`. */
-export interface ClientOptions<Values = object, Inputs = object>
-  extends Omit<ConnectOptions<Values, Inputs>, 'transport'> {
+export interface ClientOptions<Values = object, Inputs = object, Jobs = unknown>
+  extends Omit<ConnectOptions<Values, Inputs, Jobs>, 'transport'> {
   /** The bus: an address that `connectTransport` accepts, or a transport. */
   readonly transport: string | URL | Transport;
   /**
-   * The definition that the members run, or its module. The client gets its types, its codec, its maps and its recipes.
+   * The definition that the members run, or its module. The client gets its types, its codec, its maps, its jobs and its recipes.
    * @defaultValue none
    */
   readonly member?: MemberOption | undefined;
@@ -49,11 +49,15 @@ export interface ClientOptions<Values = object, Inputs = object>
   readonly tracing?: TracingOption;
 }
 
-/** A client that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps. */
-export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object> = ManagedClient<
+/**
+ * A client that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps,
+ * and `Jobs` additional kinds of jobs.
+ */
+export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object, Jobs = unknown> = ManagedClient<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['entry'],
-  TypesOf<M>['mapInputs'] & Inputs
+  TypesOf<M>['mapInputs'] & Inputs,
+  TypesOf<M>['jobs'] & Jobs
 > &
   QueryCalls<TypesOf<M>['queries']> &
   RecipeApis<TypesOf<M>['recipes']>;
@@ -64,9 +68,10 @@ export async function connect<
   Values extends object = UnseenMaps,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
+  Jobs = unknown,
 >(
-  options: ClientOptions<Values, Inputs> & { readonly member: MemberOption<M>; readonly decorations?: D },
-): Promise<MemberClient<M, Values, Inputs> & RecipeApis<D>>;
+  options: ClientOptions<Values, Inputs, Jobs> & { readonly member: MemberOption<M>; readonly decorations?: D },
+): Promise<MemberClient<M, Values, Inputs, NoInfer<Jobs>> & RecipeApis<D>>;
 /**
  * Connects to a cluster as a client. A client has the locks, elections, maps and `append` of a node, but has no storage and does not vote.
  *
@@ -84,13 +89,17 @@ export async function connect<
   E extends AnyLogEntry = AnyLogEntry,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
+  Jobs = unknown,
 >(
-  options: ClientOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<ManagedClient<Values, E, Inputs> & QueryCalls & RecipeApis<D>>;
+  options: ClientOptions<Values, Inputs, Jobs> & { readonly decorations?: D },
+): Promise<ManagedClient<Values, E, Inputs, NoInfer<Jobs>> & QueryCalls & RecipeApis<D>>;
 /** Connects a client. This overload applies if the compiler cannot infer the types of the recipes. */
-export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
-  options: ClientOptions<Values, Inputs>,
-): Promise<ManagedClient<Values, E, Inputs>>;
+export async function connect<
+  Values extends object = object,
+  E extends AnyLogEntry = AnyLogEntry,
+  Inputs = object,
+  Jobs = unknown,
+>(options: ClientOptions<Values, Inputs, Jobs>): Promise<ManagedClient<Values, E, Inputs, NoInfer<Jobs>>>;
 export async function connect(options: ClientOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');

@@ -21,6 +21,7 @@ const partNames: readonly (keyof MemberParts)[] = [
   'schemas',
   'queries',
   'maps',
+  'jobs',
   'codec',
   'authorize',
   'decorations',
@@ -49,6 +50,7 @@ export function defineMember<
   I = object,
   const D extends readonly object[] = readonly [],
   P = never,
+  K = unknown,
 >(
   parts: MemberParts<
     S,
@@ -61,10 +63,11 @@ export function defineMember<
       request: ClientRequest,
       explain: ((reason: string) => void) | undefined,
       state: NoInfer<S>,
-    ) => boolean | Promise<boolean>
+    ) => boolean | Promise<boolean>,
+    K
   > &
     NoInfer<[FrozenOf<P>] extends [FrozenOf<S>] ? unknown : { readonly migrate: unknown }>,
-): MemberDefinition<S & Queried<Q>, V, I, D>;
+): MemberDefinition<S & Queried<Q>, V, I, D, NoInfer<K>>;
 export function defineMember(given: object): object {
   const parts = given as MemberParts;
   if (typeof parts !== 'object' || parts === null)

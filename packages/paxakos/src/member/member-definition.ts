@@ -1,5 +1,5 @@
 import type { Authorize } from '@paxakos/client';
-import type { MapsOptions, VersionLayers } from '@paxakos/coordination';
+import type { JobsOptions, MapsOptions, VersionLayers } from '@paxakos/coordination';
 import type { ClientRecipe, MapInputs, QueryFunctions, UnknownQueries } from '@paxakos/coordination/internal';
 import type { AnyLogEntry, AnyState, Codec, EntryOf, NodeOptions, StateFactory, Transport } from '@paxakos/core';
 import type { EntrySchemas } from '@paxakos/schemas';
@@ -14,6 +14,7 @@ export interface MemberParts<
   D = readonly object[],
   P = unknown,
   A = Authorize,
+  K = unknown,
 > extends Pick<NodeOptions<NoInfer<S>>, 'version' | 'entryVersions'> {
   /**
    * The definition with the `version` before this one. Its `state`, `schemas`, `queries` and `authorize` stay in force until every member
@@ -34,6 +35,8 @@ export interface MemberParts<
   readonly queries?: Q & QueryFunctions<NoInfer<S>>;
   /** The maps, each with `true` or a schema. */
   readonly maps?: MapsOptions<V> & MapInputs<I>;
+  /** The kinds of jobs, each with `true` or a schema. They switch `schedules` on. */
+  readonly jobs?: K & JobsOptions;
   /** Encodes entries, outcomes, snapshots, the values of maps, and the arguments and results of queries. */
   readonly codec?: Codec;
   /** Allows or refuses each request of a client or a replica. It must only read the state. */
@@ -57,10 +60,16 @@ export interface Queried<Q> {
   readonly [queriesKey]: Q;
 }
 
-/** The result of `defineMember`. `S` is the state, `V` and `I` are the values and the inputs of the maps, and `D` the decorations. */
-export interface MemberDefinition<S = unknown, V = unknown, I = unknown, D = readonly object[]> {
+/** The result of `defineMember`. `S` is the state, `V` and `I` are the values and the inputs of the maps, `D` the decorations, and `K` the option `jobs`. */
+export interface MemberDefinition<S = unknown, V = unknown, I = unknown, D = readonly object[], K = unknown> {
   /** Exists for the compiler only. */
-  readonly [typesKey]: { readonly state: S; readonly maps: V; readonly mapInputs: I; readonly decorations: D };
+  readonly [typesKey]: {
+    readonly state: S;
+    readonly maps: V;
+    readonly mapInputs: I;
+    readonly decorations: D;
+    readonly jobs: K;
+  };
 }
 
 /** A member definition, or the module that exports it as `member`: a `file:` URL, or a path. */
@@ -74,6 +83,7 @@ export interface TypesOf<M extends MemberDefinition> {
   readonly queries: Or<M[typeof typesKey]['state'], unknown> extends Queried<infer Q> ? Q : UnknownQueries;
   readonly maps: Or<M[typeof typesKey]['maps'], object>;
   readonly mapInputs: Or<M[typeof typesKey]['mapInputs'], object>;
+  readonly jobs: M[typeof typesKey]['jobs'];
   readonly recipes: M[typeof typesKey]['decorations'] extends readonly (infer Each)[]
     ? readonly Extract<Each, ClientRecipe>[]
     : readonly [];

@@ -8,6 +8,7 @@ import { chainOf } from './member-versions.ts';
 /** The options of a node, a replica or a client that a member definition can also set. */
 interface Joinable {
   readonly maps?: object | undefined;
+  readonly jobs?: object | undefined;
   readonly decorations?: readonly object[];
   readonly features?: object;
   readonly codec?: object;
@@ -27,7 +28,7 @@ function joined<Fields extends object>(prefix: string, given: Fields | undefined
 
 function joinedShared<Options extends Joinable>(
   options: Options,
-  { maps, codec, [definedKey]: ofModule }: DefinedMember,
+  { maps, jobs, codec, [definedKey]: ofModule }: DefinedMember,
   added: readonly object[],
 ): Options {
   const { decorations = [] } = options;
@@ -36,6 +37,7 @@ function joinedShared<Options extends Joinable>(
     ...joined('', options, { codec }),
     ...((options.codec ?? codec) === undefined && ofModule.jsonCodec !== jsonCodec && { codec: ofModule.jsonCodec }),
     ...(maps !== undefined && { maps: joined('maps.', options.maps, maps) }),
+    ...(jobs !== undefined && { jobs: joined('jobs.', options.jobs, jobs) }),
     ...(added.length > 0 && { decorations: [...new Set([...added, ...decorations])] }),
   };
 }
@@ -77,7 +79,7 @@ export function withMember<Options extends Joinable>(
   };
 }
 
-/** Returns the options of a client with the codec, the maps and the recipes of a definition. */
+/** Returns the options of a client with the codec, the maps, the jobs and the recipes of a definition. */
 export function withMemberOnClient<Options extends Joinable>(options: Options, definition: DefinedMember): Options {
   return joinedShared(options, definition, (definition.decorations ?? []).filter(isRecipe));
 }

@@ -1,6 +1,6 @@
 import type { ClusterMaps, CoordinatedState, Elections, Locks, LocksOptions, Presence } from '@paxakos/coordination';
 import type { AnyState } from '@paxakos/core';
-import type { Schedules } from '@paxakos/schedules';
+import type { SchedulesOf } from '@paxakos/schedules';
 import type { OffByDefault } from './features.ts';
 
 /**
@@ -33,16 +33,19 @@ type StateWith<Setting, S> = Setting extends false | undefined
 export type StateOf<S extends AnyState, L, E, V> = StateWith<[V] extends [never] ? LocksSetting<L, E> : true, S>;
 
 /** The APIs that the `locks`, `elections` and `maps` options add to a node. */
-export type CoordinationApis<L, E, V, I = object> = OffByDefault<
+export type CoordinationApis<L, E, V, I = object, K = unknown> = OffByDefault<
   { readonly locks: LocksSetting<L, E> },
   'locks',
   Locks
 > &
   OffByDefault<{ readonly elections: E }, 'elections', Elections> &
-  ([V] extends [never] ? unknown : { readonly maps: ClusterMaps<V, I> });
+  ([V] extends [never] ? unknown : { readonly maps: ClusterMaps<V, I, K> });
 
 /** The API that the `schedules` option adds to a node. */
-export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', Schedules>;
+export type SchedulesApi<C, K = unknown> = OffByDefault<{ readonly schedules: C }, 'schedules', SchedulesOf<K>>;
+
+/** The effective value of the option `schedules`, given as `C`. It is `true` with the option `jobs`, whose type is `K`. */
+export type ImpliedSchedules<C, K> = unknown extends K ? C : true;
 
 /** The API that the `presence` option adds to a node. */
 export type PresenceApi<P> = OffByDefault<{ readonly presence: P }, 'presence', Presence>;

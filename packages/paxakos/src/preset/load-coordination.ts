@@ -1,4 +1,4 @@
-import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
+import type { JobsOptions, LocksOptions, MapsOptions } from '@paxakos/coordination';
 import type { PaxakosNode } from '@paxakos/core';
 import { type AnyState, DecorationError, InvalidError, type StateFactory } from '@paxakos/core';
 import type { FeatureDecoration } from './load-features.ts';
@@ -9,6 +9,7 @@ export interface CoordinationOptions {
   readonly locks: boolean | LocksOptions | undefined;
   readonly elections: boolean | undefined;
   readonly schedules: boolean | undefined;
+  readonly jobs: JobsOptions | undefined;
   readonly presence: boolean | undefined;
   /** The decorations and recipes from the option `decorations`. */
   readonly added: readonly ({ readonly name: string; readonly needs: object } | undefined)[];
@@ -25,7 +26,8 @@ export async function loadCoordination({
   state,
   locks,
   elections = false,
-  schedules = false,
+  jobs,
+  schedules = jobs !== undefined,
   presence = false,
   maps,
   added,
@@ -38,6 +40,8 @@ export async function loadCoordination({
   if (elections && locks === false)
     throw new InvalidError('locks', locks, 'elections need locks; leave this option out, or disable elections too');
   if (typeof schedules !== 'boolean') throw new InvalidError('schedules', schedules, 'pass true or false');
+  if (jobs !== undefined && !schedules)
+    throw new InvalidError('schedules', schedules, 'the option jobs needs schedules; leave this option out');
   if (schedules && locks === false)
     throw new InvalidError('locks', locks, 'schedules need locks; leave this option out, or disable schedules too');
   if (typeof presence !== 'boolean') throw new InvalidError('presence', presence, 'pass true or false');
@@ -59,7 +63,7 @@ export async function loadCoordination({
   if (elections) decorations.push(coordination.elections());
   if (maps !== undefined || schedules || recipeThatNeeds('maps'))
     decorations.push(coordination.maps(maps === undefined ? {} : maps));
-  if (schedules) decorations.push((await import('@paxakos/schedules')).schedules());
+  if (schedules) decorations.push((await import('@paxakos/schedules')).schedules({ jobs }));
   if (presence) decorations.push(coordination.presence());
   // An invalid factory must stay unwrapped, so that `createNode` can reject it.
   const isInvalid = state !== undefined && (typeof state?.create !== 'function' || typeof state.thaw !== 'function');

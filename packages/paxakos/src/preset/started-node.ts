@@ -3,7 +3,14 @@ import type { MemberVersionApi } from '@paxakos/coordination/internal';
 import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
 import type { Queried } from '../member/member-definition.ts';
 import type { AddedApis } from './added-decoration.ts';
-import type { CoordinationApis, ImpliedLocks, PresenceApi, SchedulesApi, StateOf } from './coordination-apis.ts';
+import type {
+  CoordinationApis,
+  ImpliedLocks,
+  ImpliedSchedules,
+  PresenceApi,
+  SchedulesApi,
+  StateOf,
+} from './coordination-apis.ts';
 import type { FeatureApis } from './features.ts';
 import type { AdminApi } from './load-admin.ts';
 import type { MetricsApi } from './load-monitoring.ts';
@@ -15,6 +22,8 @@ export interface NodeShape {
   readonly locks?: boolean | object;
   readonly elections?: boolean;
   readonly schedules?: boolean;
+  /** The type of the option `jobs`. */
+  readonly jobs?: unknown;
   readonly presence?: boolean;
   readonly metrics?: boolean | object | undefined;
   /** The type of the values of each map. */
@@ -28,11 +37,9 @@ export interface NodeShape {
 
 type Part<Shape, Name, Absent> = Name extends keyof Shape ? Shape[Name] : Absent;
 
-type LocksOf<Shape> = ImpliedLocks<
-  Part<Shape, 'locks', false>,
-  Part<Shape, 'schedules', false>,
-  Part<Shape, 'presence', false>
->;
+type SchedulesIn<Shape> = ImpliedSchedules<Part<Shape, 'schedules', false>, Part<Shape, 'jobs', unknown>>;
+
+type LocksOf<Shape> = ImpliedLocks<Part<Shape, 'locks', false>, SchedulesIn<Shape>, Part<Shape, 'presence', false>>;
 
 type NodeWith<S, L, E, V> = [S] extends [AnyState]
   ? PaxakosNode<EntryOf<StateOf<S, L, E, V>>, StateOf<S, L, E, V>>
@@ -63,10 +70,11 @@ export type StartedNode<Shape extends NodeShape = Record<never, never>> = NodeWi
     LocksOf<Shape>,
     Part<Shape, 'elections', false>,
     Part<Shape, 'maps', never>,
-    Part<Shape, 'mapInputs', object>
+    Part<Shape, 'mapInputs', object>,
+    Part<Shape, 'jobs', unknown>
   > &
   QueriesApi<Part<Shape, 'state', unknown>> &
-  SchedulesApi<Part<Shape, 'schedules', false>> &
+  SchedulesApi<SchedulesIn<Shape>, Part<Shape, 'jobs', unknown>> &
   PresenceApi<Part<Shape, 'presence', false>> &
   MetricsApi<Part<Shape, 'metrics', false>> &
   AdminApi<Part<Shape, 'admin', false>> &

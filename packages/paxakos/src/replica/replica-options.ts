@@ -25,7 +25,17 @@ const memberNames = [
   'admin',
 ] as const;
 const sharedNames = ['cluster', 'clusterId', 'literalNames', 'codec', 'decorations', 'flags'] as const;
-const clientNames = ['locks', 'maps', 'presence', 'schedules', 'tracing', 'logger', 'onEvent', 'checkMs'] as const;
+const clientNames = [
+  'locks',
+  'maps',
+  'jobs',
+  'presence',
+  'schedules',
+  'tracing',
+  'logger',
+  'onEvent',
+  'checkMs',
+] as const;
 /** The options that `startReplica` refuses, and accepts only as parts of a member definition. */
 const definedNames = ['state', 'schemas', 'queries', 'authorize', 'version', 'entryVersions'] as const;
 const ownNames = [
@@ -48,9 +58,9 @@ const intoModule =
 const defaultId = 'a';
 
 /** The options of `startReplica`. Those of `connect` concern this process, and those of `startNode` concern the member of the machine. */
-export interface ReplicaOptions<Values = object, Inputs = object>
+export interface ReplicaOptions<Values = object, Inputs = object, Jobs = unknown>
   extends Omit<
-      ClientOptions<Values, Inputs>,
+      ClientOptions<Values, Inputs, Jobs>,
       'id' | 'members' | 'transport' | 'locks' | 'clock' | 'random' | 'localMember'
     >,
     Pick<

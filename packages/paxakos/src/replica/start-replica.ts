@@ -23,8 +23,8 @@ export interface ReplicaHealth extends ClientHealth {
 }
 
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
-export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry>
-  extends ManagedClient<Values, E, Inputs> {
+export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry, Jobs = unknown>
+  extends ManagedClient<Values, E, Inputs, Jobs> {
   /** True while this process hosts the member of its machine. This is not a leader election: each machine has its own host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
@@ -40,11 +40,15 @@ export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry
   health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
 }
 
-/** A replica that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps. */
-export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = object> = Replica<
+/**
+ * A replica that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps,
+ * and `Jobs` additional kinds of jobs.
+ */
+export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = object, Jobs = unknown> = Replica<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['mapInputs'] & Inputs,
-  TypesOf<M>['entry']
+  TypesOf<M>['entry'],
+  TypesOf<M>['jobs'] & Jobs
 > &
   QueryCalls<TypesOf<M>['queries']> &
   RecipeApis<TypesOf<M>['recipes']>;
@@ -63,9 +67,10 @@ export async function startReplica<
   Values extends object = UnseenMaps,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
+  Jobs = unknown,
 >(
-  options: ReplicaOptions<Values, Inputs> & { readonly member: MemberOption<M>; readonly decorations?: D },
-): Promise<MemberReplica<M, Values, Inputs> & RecipeApis<D>>;
+  options: ReplicaOptions<Values, Inputs, Jobs> & { readonly member: MemberOption<M>; readonly decorations?: D },
+): Promise<MemberReplica<M, Values, Inputs, NoInfer<Jobs>> & RecipeApis<D>>;
 /**
  * Starts one of several identical processes. The processes that share a directory share one member: each is a client of that member, and
  * one of them also hosts it, in a worker thread. If the host ends, another process takes over. Separate directories are separate clusters,
@@ -86,13 +91,14 @@ export async function startReplica<
   Values extends object = object,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
+  Jobs = unknown,
 >(
-  options: ReplicaOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<Replica<Values, Inputs> & QueryCalls & RecipeApis<D>>;
+  options: ReplicaOptions<Values, Inputs, Jobs> & { readonly decorations?: D },
+): Promise<Replica<Values, Inputs, AnyLogEntry, NoInfer<Jobs>> & QueryCalls & RecipeApis<D>>;
 /** Starts a replica. This overload applies if the compiler cannot infer the types of the recipes. */
-export async function startReplica<Values extends object = object, Inputs = object>(
-  options: ReplicaOptions<Values, Inputs>,
-): Promise<Replica<Values, Inputs>>;
+export async function startReplica<Values extends object = object, Inputs = object, Jobs = unknown>(
+  options: ReplicaOptions<Values, Inputs, Jobs>,
+): Promise<Replica<Values, Inputs, AnyLogEntry, NoInfer<Jobs>>>;
 export async function startReplica(options: ReplicaOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with storage to startReplica()');

@@ -283,7 +283,7 @@ export class JobAttempt {
     };
     return new JobCall(
       this.#parts,
-      Object.assign(Object.create(handling) as Handling, { key, job, run: own }),
+      Object.assign(Object.create(handling) as Handling, { key, job, run: own, trace: this.#record.trace }),
       run,
       lock,
       ending,

@@ -163,7 +163,8 @@ export class JobCall {
     const { probe, reports } = this.#parts;
     const { token, attempt, isTriggered } = this.#run;
     const scheduledAt = new Date(this.#run.scheduledAt);
-    const operation = { type: 'run', name: this.#task.name, scheduledAt, attempt, isTriggered, token } as const;
+    const { name, trace } = this.#task;
+    const operation = { type: 'run', name, scheduledAt, attempt, isTriggered, token, trace } as const;
     try {
       await probe.observe(operation, () => this.#callFunction());
       return this.#conclude('succeeded', { error: null });

@@ -28,6 +28,8 @@ export interface Task extends RunPolicy {
   readonly job: ScheduledJob;
   readonly key?: string;
   readonly run?: EnclosingRun;
+  /** The `traceparent` that a planned job has stored. */
+  readonly trace?: string | undefined;
 }
 
 /** The arguments of `run`, with all defaults filled in. */

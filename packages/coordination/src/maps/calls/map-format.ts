@@ -37,8 +37,11 @@ export class MapFormat<Value> {
     this.#codec = codec;
     this.#host = host;
     this.#warn = warnOnce((reason) => host.warn(reason));
-    this.#schema =
-      schema && new MapSchema(schema, { map: name, clock: host.clock, warn: this.#warn, decode: this.#decode });
+    const onProblem = (problem: string, remedy: string): void => {
+      const reason = `the schema of map ${name} ${problem}: ${remedy}`;
+      this.#warn(reason, reason);
+    };
+    this.#schema = schema && new MapSchema(schema, { clock: host.clock, onProblem, decode: this.#decode });
   }
 
   /** Returns the lifetime that the options of a call ask for. Throws an `InvalidError` if it is invalid. */

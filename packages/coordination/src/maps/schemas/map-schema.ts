@@ -1,20 +1,29 @@
-import type { Clock } from '@paxakos/core/contracts';
+import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { runSchema } from '@paxakos/schemas/internal';
 import { andThen } from '../../shared/and-then.ts';
 import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { contentOf } from '../../shared/plain-values.ts';
-import type { WarnOnce } from '../../shared/warn-once.ts';
 import { AsyncReads, defaultsMsMax, type SchemaOutcome } from './async-reads.ts';
 import { ValueDefaults } from './value-defaults.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import { withoutChecks } from './without-checks.ts';
 
-/** What a schema needs of its map. */
+/** Returns the schema that an option names, or `undefined` for `true`. Throws an `InvalidError` for any other value. */
+export function checkedSchema(
+  option: string,
+  schema: true | Partial<ValueSchema> | undefined,
+): ValueSchema | undefined {
+  if (schema === true) return undefined;
+  if (typeof schema?.['~standard']?.validate === 'function') return schema as ValueSchema;
+  throw new InvalidError(option, schema, 'pass true, or a schema that implements Standard Schema');
+}
+
+/** What a schema needs of its map, or of its kind of jobs. */
 export interface SchemaParts {
-  readonly map: string;
   readonly clock: Clock;
-  readonly warn: WarnOnce;
+  /** Reports a mistake in the schema. `problem` continues a sentence whose subject is the schema. */
+  onProblem(this: void, problem: string, remedy: string): void;
   decode(this: void, bytes: Uint8Array): unknown;
 }
 
@@ -79,8 +88,9 @@ export class MapSchema<Value> {
       decode: parts.decode,
       outputOf: (bytes) => andThen(() => this.attemptStored(() => this.#parts.decode(bytes)), outputIn),
       onUnsteady: (path) =>
-        this.#warn(
-          `gives the field ${JSON.stringify(path)} another default on each call, so a read leaves it out of the values that lack it: set each of these values again`,
+        this.#parts.onProblem(
+          `gives the field ${JSON.stringify(path)} another default on each call, so a read leaves it out of the values that lack it`,
+          'set each of these values again',
         ),
     });
     this.#asyncReads = new AsyncReads({
@@ -89,8 +99,9 @@ export class MapSchema<Value> {
       outcomeOf: (bytes) => this.#outcomeForRead(bytes),
       complete: (bytes, output) => this.#defaults.complete(parts.decode(bytes), bytes, output),
       onSkipped: () =>
-        this.#warn(
-          'is asynchronous, so reads run it on only some of the values with the same fields, and may omit a default that only the others get, as in a union of many variants: use a synchronous one, or set the stored values again after you add such a default',
+        this.#parts.onProblem(
+          'is asynchronous, so reads run it on only some of the values with the same fields, and may omit a default that only the others get, as in a union of many variants',
+          'use a synchronous one, or set the stored values again after you add such a default',
         ),
     });
   }
@@ -136,12 +147,14 @@ export class MapSchema<Value> {
     if (this.#writes > trialWrites && this.#writes % trialWrites !== 0) return;
     const compare = (output: unknown): void => {
       if (output === undefined)
-        return this.#warn(
-          'refuses its own output, so its values get no defaults, cannot be written back, and fail paxakos check: convert the value before set(), and let the schema only check it',
+        return this.#parts.onProblem(
+          'refuses its own output, so its values get no defaults, cannot be written back, and fail paxakos check',
+          'convert the value before set(), and let the schema only check it',
         );
       if (contentOf(output) === contentOf(this.#parts.decode(bytes))) return;
-      this.#warn(
-        'changes its own output, so a value changes again whenever a program reads it and writes it back: convert the value before set(), and let the schema only check it',
+      this.#parts.onProblem(
+        'changes its own output, so a value changes again whenever a program reads it and writes it back',
+        'convert the value before set(), and let the schema only check it',
       );
     };
     void andThen(
@@ -169,7 +182,10 @@ export class MapSchema<Value> {
     if (!isSkipped && !(completed instanceof Promise)) return completed;
     const warn = (): void => {
       if (this.#isAsync)
-        this.#warn('is asynchronous, so a transaction reads its values without defaults: use a synchronous one');
+        this.#parts.onProblem(
+          'is asynchronous, so a transaction reads its values without defaults',
+          'use a synchronous one',
+        );
     };
     void andThen(() => completed, warn);
     return this.#parts.decode(bytes);
@@ -190,7 +206,10 @@ export class MapSchema<Value> {
     // Disable the async context while no read uses it. Before Node.js 24, an enabled context slows down every promise of the process.
     if (openReads === 0) withinSchema?.disable();
     if (hasEnded) return completing;
-    this.#warn('has taken more than 5 s, so a read has returned a value without defaults: make it end sooner');
+    this.#parts.onProblem(
+      'has taken more than 5 s, so a read has returned a value without defaults',
+      'make it end sooner',
+    );
     return this.#parts.decode(bytes);
   }
 
@@ -201,20 +220,17 @@ export class MapSchema<Value> {
         if (result !== undefined && result.issues === undefined) return result;
         const effect = 'a stored value, so a read has returned it without defaults';
         if (result === undefined)
-          this.#warn(
-            `has thrown or rejected for ${effect}: let it return an issue, and ask other services before set()`,
+          this.#parts.onProblem(
+            `has thrown or rejected for ${effect}`,
+            'let it return an issue, and ask other services before set()',
           );
         else
-          this.#warn(
-            `refuses ${effect}: find such values with paxakos check, and test rules that depend on the time before set()`,
+          this.#parts.onProblem(
+            `refuses ${effect}`,
+            'find such values with paxakos check, and test rules that depend on the time before set()',
           );
         return result === undefined ? 'failed' : 'refused';
       },
     );
-  }
-
-  #warn(problem: string): void {
-    const reason = `the schema of map ${this.#parts.map} ${problem}`;
-    this.#parts.warn(reason, reason);
   }
 }

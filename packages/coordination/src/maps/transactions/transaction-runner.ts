@@ -3,10 +3,10 @@ import type { WorkPauses } from '@paxakos/core/internal';
 import { checkNames, realTime } from '@paxakos/core/plugin-kit';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
-import type { JobPlanner } from '../../state/jobs/job-plans.ts';
 import type { ChangeWriter } from '../calls/change-writer.ts';
 import type { MapFormat } from '../calls/map-format.ts';
 import type { MapStore } from '../map-store.ts';
+import type { JobPlannerOf } from '../schemas/job-types.ts';
 import type { InputOf } from '../schemas/value-schema.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';
 import { lingerMs } from './queue-place.ts';
@@ -27,10 +27,10 @@ export type TransactionFunction<Values, Result, Inputs = object> = (
 ) => Result;
 
 /** The body of a transaction that can also plan and cancel jobs. They are stored with its other changes, or not at all. */
-export type PlanningFunction<Values, Result, Inputs = object> = (
+export type PlanningFunction<Values, Result, Inputs = object, Jobs = unknown> = (
   maps: Parameters<TransactionFunction<Values, Result, Inputs>>[0],
   // Always exactly one planner. It is a rest parameter so that a fake of `transaction` may pass only the maps.
-  ...jobs: JobPlanner[]
+  ...jobs: JobPlannerOf<Jobs>[]
 ) => Result;
 
 /** The options of `transaction`. */

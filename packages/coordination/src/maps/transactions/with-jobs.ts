@@ -1,7 +1,7 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
 import type { MapOperation } from '../../state/entries/map-entry.ts';
-import { type JobPlanner, jobPlanner } from '../../state/jobs/job-plans.ts';
+import { type JobPlanner, jobPlanner, type PlanRules } from '../../state/jobs/job-plans.ts';
 
 /** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. Returns false if it changes nothing. */
 export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => boolean;
@@ -15,14 +15,15 @@ export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
   return (id) => enclosing.find(({ run }) => run?.id === id)?.run;
 }
 
-/** Runs a transaction whose function gets `plan` and `cancel`. */
+/** Runs a transaction whose function gets `plan` and `cancel`. Only a process with schedules has `rules`. */
 export function runWithJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
-  { hasSchedules, clock }: { readonly hasSchedules: boolean; readonly clock: Clock },
+  { rules, clock }: { readonly rules: PlanRules | undefined; readonly clock: Clock },
   transact: (body: TransactionBody<Result>) => Promise<Result>,
 ): Promise<Result> {
   // Pass an invalid `fn` on, so that the runner throws the error.
   if (typeof fn !== 'function') return transact(fn);
+  if (rules === undefined) return transact((maps) => fn(maps, { plan: refuseJob, cancel: refuseJob }));
   const runOf = enclosingRuns();
   /** The runs that have cancelled their own jobs in the latest attempt, which is the attempt that commits. */
   let ended: EnclosingRun[] = [];
@@ -37,9 +38,8 @@ export function runWithJobs<Result>(
       if (isOwn && operation.value !== undefined) run.hasReplanned = true;
       if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
     };
-    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { clock, tokenOf: (id) => runOf(id)?.token }));
+    return fn(maps, jobPlanner(change, { clock, rules, tokenOf: (id) => runOf(id)?.token }));
   };
-  if (!hasSchedules) return transact(body);
   return transact(body).then((result) => {
     for (const run of ended) run.state = 'over';
     return result;

@@ -57,6 +57,8 @@ export interface JobPlan {
   readonly data?: unknown;
   /** The token of the run that has planned its own key again. That run is not aborted. */
   readonly by?: number | undefined;
+  /** The span that has planned the job, as a W3C `traceparent`. Only a process with `tracing` sets it. */
+  readonly trace?: string | undefined;
   /** Set once the job has failed for good. */
   readonly error?: string | undefined;
 }
@@ -90,6 +92,15 @@ export interface PlanOrigin {
   readonly clock: Clock;
   /** Returns the token of a job's run if the plan comes from that run. */
   tokenOf(id: string): number | undefined;
+  readonly rules: PlanRules;
+}
+
+/** What the options `jobs` and `tracing` add to the plans of a process. */
+export interface PlanRules {
+  /** Returns the data to store. Throws an `InvalidError` if the kind or the data is refused. */
+  validData(kind: string, data: unknown): unknown;
+  /** Returns the `trace` of a job that is planned now. */
+  trace(): string | undefined;
 }
 
 /** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change of the map of jobs to `write`. */
@@ -97,8 +108,9 @@ export function jobPlanner(write: (operation: MapOperation) => void, origin?: Pl
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock);
-      write(operationOf(id, plan));
+      const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
+      const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
+      write(operationOf(id, withData(plan, data)));
     },
     cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
   };
@@ -115,31 +127,38 @@ const operationOf = (key: string, plan: JobPlan): MapOperation => ({
   value: recipeCodec.encode(plan),
 });
 
-/** Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
+/** Returns a plan that still lacks its data. Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
 export function checkedPlan(
   options: PlanOptions,
   by: number | undefined,
   others: readonly string[] = [],
   clock?: Clock,
+  trace?: string,
 ): JobPlan {
   // A `Date` would pass as empty options, and the job would run at once.
   if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
   checkNames('plan', options, ['at', 'data', 'group', ...others]);
-  const { at, data, group } = options;
+  const { at, group } = options;
   if (group !== undefined) checkedJobName('plan.group', group);
   if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax)) {
     const problem = isDate(at) ? `is ${at.toJSON() ?? 'an invalid Date'}` : undefined;
     throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999', problem);
   }
-  // Encode `data` inside an object, so that an error of the codec names the option `data`.
-  if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
-    throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
   const now = clock && Math.floor(clock.wallNow?.() ?? Date.now());
   // A handler has no clock, and its stored entries must keep their effect. So the worker refuses such a date of a handler's job.
   const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at?.getTime(), now);
   if (refusal !== undefined) throw refusal;
-  if (group === undefined) return { format: 1, at: at?.getTime(), data, by };
-  return { format: 2, group, plannedAt: now, at: at?.getTime(), data, by };
+  // `data` keeps its position among the fields, because all members must store the same bytes for the job of a handler.
+  if (group === undefined) return { format: 1, at: at?.getTime(), data: undefined, by, trace };
+  return { format: 2, group, plannedAt: now, at: at?.getTime(), data: undefined, by, trace };
+}
+
+/** Completes the result of `checkedPlan`. Throws an `InvalidError` if the data is no plain JSON, or too large. */
+export function withData(plan: JobPlan, data: unknown): JobPlan {
+  // Encode `data` inside an object, so that an error of the codec names the option `data`.
+  if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
+    throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
+  return Object.assign(plan, { data });
 }
 
 /** Returns true for a `Date`. It avoids `instanceof`, because the date may come from another realm, or from fake timers. */

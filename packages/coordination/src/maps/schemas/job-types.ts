@@ -1,0 +1,40 @@
+// The types that the option `jobs` gives to the calls for jobs. `Jobs` is always the type of that option, or `unknown` without it.
+import type { JobPlanner, PlanOptions } from '../../state/jobs/job-plans.ts';
+import type { InputSchema, ValueSchema } from './value-schema.ts';
+
+/** The kinds of jobs, by name. Each has a schema that validates and types its `data`, or `true` to allow any data. */
+export type JobsOptions = Readonly<Record<string, true | ValueSchema>>;
+
+/** The `data` that a handler receives from a kind with this schema. */
+export type JobData<Schema> = Schema extends ValueSchema<infer Data> ? Data : unknown;
+
+/** The `data` that `plan` accepts for a kind with this schema. If the schema declares no input, or accepts anything, it is `JobData`. */
+export type JobInput<Schema> =
+  Schema extends InputSchema<infer Input> ? (unknown extends Input ? JobData<Schema> : Input) : unknown;
+
+/** The last argument of `plan` for a kind with this schema. `data` is required, unless the schema accepts `undefined`. */
+export type PlanArguments<Schema, More = unknown> =
+  undefined extends JobInput<Schema>
+    ? [options?: PlanOptions<JobInput<Schema>> & More]
+    : [options: PlanOptions<JobInput<Schema>> & { readonly data: JobInput<Schema> } & More];
+
+/** A kind whose jobs a call reads or changes. A literal must be declared. A `string` is allowed, because `jobKinds` lists the kinds of all processes. */
+export type KnownKind<Jobs, Kind extends string> = string extends Kind
+  ? Kind
+  : Kind extends keyof Jobs | `paxakos/${string}`
+    ? Kind
+    : keyof Jobs & string;
+
+/** A `JobPlanner` that knows the declared kinds. Its `plan` also throws `InvalidError` (`PAXAKOS_INVALID`) if the schema refuses `data`. */
+export interface TypedJobPlanner<Jobs> {
+  plan<Kind extends keyof Jobs & string>(
+    this: void,
+    kind: Kind,
+    key: string,
+    ...options: PlanArguments<Jobs[Kind]>
+  ): void;
+  cancel<Kind extends string>(this: void, kind: KnownKind<Jobs, Kind>, key: string): void;
+}
+
+/** The second argument of a transaction's function. */
+export type JobPlannerOf<Jobs> = unknown extends Jobs ? JobPlanner : TypedJobPlanner<Jobs>;
