@@ -14,9 +14,9 @@ export const formatNameBytesMax = 64;
 
 /**
  * The format that determines how a storage may lay out its data. A member of 0.10 converts its directory to an earlier layout unless every member
- * declares version 8.
+ * declares at least version 8.
  */
-export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
+export const storageFormat = { name: 'paxakos/storage', version: 10 } as const;
 
 /**
  * The format of tickets, in entries and in messages. In version 9, a ticket can name its predecessor. A member of 0.10 writes such tickets only if
