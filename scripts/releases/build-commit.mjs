@@ -29,7 +29,8 @@ export function archivePackages(workspace, file) {
   const modules = join(workspace, 'archived');
   const packages = publicPackagesOf(workspace);
   // The host of a replica loads admin for the commands of operators. The data program runs the command line.
-  const names = ['paxakos', '@paxakos/authenticated', '@paxakos/admin', '@paxakos/cli'];
+  const buses = ['nats', 'redis', 'zmq'].map((bus) => `@paxakos/transport-${bus}`);
+  const names = ['paxakos', '@paxakos/authenticated', '@paxakos/admin', '@paxakos/cli', ...buses];
   const running = names.flatMap((name) => contentsOf(name, packages).carried);
   for (const each of packages)
     for (const file of [
