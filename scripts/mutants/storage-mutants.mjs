@@ -65,8 +65,8 @@ export const storageMutants = [
     [
       [
         'H126 the log does not wait for its next segment',
-        'this.#waitFor(() => this.#preallocator.take(number + 1))',
-        'this.#preallocator.take(number + 1)',
+        'this.#waitFor(() => this.#preallocator.take(number + 1, neededBytes))',
+        'this.#preallocator.take(number + 1, neededBytes)',
       ],
       [
         'H126 a failed write of the log is repeated',
@@ -76,6 +76,27 @@ export const storageMutants = [
       ['H126 a snapshot waits for the end of a shortage', 'this.#onShortage?.(cause);', ''],
     ],
     shortage,
+  ),
+  ...mutantsOf(
+    `${src}/background-failures.ts`,
+    [['H131 the log does not wait for disk space', "new Set([\n  'continue the log',", 'new Set([']],
+    shortage,
+  ),
+  ...mutantsOf(
+    `${src}/log/segment-preallocator.ts`,
+    [['H131 a write makes a small segment grow', 'Math.min(neededBytes, this.#capacityBytes)', '0']],
+    ['storage-fs', 'full-disk'],
+  ),
+  ...mutantsOf(
+    `${src}/storage-errors.ts`,
+    [
+      [
+        'H46 a disk quota passes for a broken disk',
+        "errno === -constants.errno.EDQUOT ? 'EDQUOT'",
+        "errno === constants.errno.EDQUOT ? 'EDQUOT'",
+      ],
+    ],
+    ['storage-fs', 'full-disk'],
   ),
   ...mutantsOf(
     `${src}/log/segment-preallocator.ts`,

@@ -14,8 +14,12 @@ export type BackgroundWork =
   | 'store a snapshot'
   | 'write a note';
 
-/** The work that is also repeated while the disk is full. It writes next to nothing, so it cannot take the space that the log needs. */
-const waitsForSpace: ReadonlySet<BackgroundWork> = new Set(['delete an old file']);
+/** The work that is also repeated while the disk is full. Other work could take the space that the log needs. */
+const waitsForSpace: ReadonlySet<BackgroundWork> = new Set([
+  'continue the log',
+  'delete an old file',
+  'prepare the next log file',
+]);
 
 /** The pause between two attempts, in milliseconds. The log begins with `firstPauseMs`, and doubles that, because appends wait for it. */
 const pauseMs = 500;

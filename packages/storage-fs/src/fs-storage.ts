@@ -25,7 +25,7 @@ export function fsStorage(
  * - `read`: the same codes as `append`, and also `PAXAKOS_STORAGE_CORRUPT` and `PAXAKOS_STORAGE_FAILED`.
  *
  * While file descriptors or memory are short, `append` may wait, and `saveSnapshot` and `read` reject with `PAXAKOS_STORAGE_FAILED` and
- * `isTransient`. So does `saveSnapshot` on a full disk, with `PAXAKOS_STORAGE_FULL`. The storage still works after such an error.
+ * `isTransient`. On a full disk, `append` waits too, and `saveSnapshot` rejects with `PAXAKOS_STORAGE_FULL`. The storage still works after such an error.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid.
  * @example

@@ -1,3 +1,4 @@
+import { constants } from 'node:os';
 import { PaxakosError, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
 import { recoveryAdvice } from '@paxakos/core/internal';
 
@@ -62,9 +63,10 @@ function failed(directory: string, cause: unknown): PaxakosError {
   return new StorageError('PAXAKOS_STORAGE_FAILED', message, { cause });
 }
 
-/** Returns the code of an error from Node.js. */
+/** Returns the code of an error from Node.js. An exceeded disk quota has the code `UNKNOWN` there, so only its number identifies it. */
 export function codeOf(error: unknown): string | undefined {
-  return (error as { code?: string } | undefined)?.code;
+  const { code, errno } = (error ?? {}) as NodeJS.ErrnoException;
+  return errno === -constants.errno.EDQUOT ? 'EDQUOT' : code;
 }
 
 export function isFull(error: unknown): boolean {
@@ -76,9 +78,11 @@ export function isShortage(error: unknown): boolean {
   return ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(error) ?? '');
 }
 
-/** Names what is short. `error` must be a shortage. */
-export const lackOf = (error: unknown): string =>
-  `${codeOf(error) === 'ENOMEM' ? 'memory' : 'file descriptors'} (${codeOf(error)})`;
+/** Names what is short. `error` must be a shortage, or come from a full disk. */
+export function lackOf(error: unknown): string {
+  if (isFull(error)) return `disk space (${codeOf(error)})`;
+  return `${codeOf(error) === 'ENOMEM' ? 'memory' : 'file descriptors'} (${codeOf(error)})`;
+}
 
 export const isShortageOrFull = (error: unknown): boolean => isShortage(error) || isFull(error);
 
@@ -121,11 +125,14 @@ const remedies = new Map<string, string>([
 
 /** Returns what an operator can do about a failed call to the file system of an open storage. */
 export function remedyOf(cause: unknown): string {
+  if (codeOf(cause) === 'EDQUOT')
+    return 'the disk quota is used up: raise it, or free some space outside this directory';
   if (isFull(cause)) return 'the disk is full: free some space outside this directory';
   return limitRemedies.get(codeOf(cause) ?? '') ?? 'check the disk';
 }
 
 export function reasonOf(cause: unknown): string {
+  if (codeOf(cause) === 'EDQUOT') return 'EDQUOT: disk quota exceeded';
   return cause instanceof Error ? cause.message : String(cause);
 }
 

@@ -1,12 +1,9 @@
 // Goal: on a real file system, the storage follows its options, handles errors of the operating system, and keeps the right files.
-import { execFileSync } from 'node:child_process';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { type FsStorageOptions, fsStorage } from '../src/index.ts';
 import { bytesOf, openedLog, snapshotOf } from './model.ts';
-import { canMount, smallDisk } from './small-disk.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 test('fsStorage: the error for an invalid option names the option, its value and the remedy', (t) => {
@@ -109,36 +106,3 @@ test('retain: the old segments of a long log are deleted', async (t) => {
   t.is(names.filter((name) => name.endsWith('.state')).length, 1);
   t.true(storage.retainedFrom > 4_000 && storage.retainedFrom <= 4_901, `${storage.retainedFrom}`);
 });
-
-skipUnless(
-  canMount(),
-  'the right to mount',
-  test.serial,
-)(
-  'H46 append on a full disk rejects with PAXAKOS_STORAGE_FULL, and the log opens again once there is room',
-  async (t) => {
-    const mount = await smallDisk(t);
-    const directory = join(mount, 'log');
-    const options = { directory, segmentBytes: 131_072 };
-    const storage = fsStorage(options);
-    await storage.open();
-    let resolved = 0;
-    const fill = async (): Promise<void> => {
-      for (let number = 1; ; number += 1) {
-        await storage.append([{ parts: [bytesOf(number, 3_000)], rounds: { from: number, to: number } }]);
-        resolved = number;
-      }
-    };
-    await t.throwsAsync(fill(), { code: 'PAXAKOS_STORAGE_FULL', message: /free some space/ });
-    await t.throwsAsync(storage.append([{ parts: [] }]), { code: 'PAXAKOS_STORAGE_FULL' });
-    await storage.close();
-    t.true(resolved > 50);
-    execFileSync('mount', ['-o', 'remount,size=2m', mount]);
-    const again = fsStorage(options);
-    let count = 0;
-    for await (const _ of (await again.open()).records) count += 1;
-    t.true(count >= resolved, `${count} of ${resolved}`);
-    await again.append([{ parts: [bytesOf(1, 200_000)] }]);
-    await again.close();
-  },
-);

@@ -29,11 +29,11 @@ export class ShortRun {
   now = 0;
   #note = 0;
 
-  constructor(model: Model, disk: SimulatedDisk = new SimulatedDisk()) {
+  constructor(model: Model, disk: SimulatedDisk = new SimulatedDisk(), segmentBytes = 4_096) {
     this.disk = disk;
     this.model = model;
     const files = failingFiles(disk, (call) => this.codeFor(call, this.calls.push(call) - 1));
-    this.storage = new StableStorage(files, { directory, segmentBytes: 4_096, retain: { entries: 10, bytes: 8_000 } });
+    this.storage = new StableStorage(files, { directory, segmentBytes, retain: { entries: 10, bytes: 8_000 } });
     this.storage.onTrouble((trouble) => this.troubles.push(trouble));
   }
 

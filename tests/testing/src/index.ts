@@ -24,6 +24,7 @@ export { printed } from './printed.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
 export { seeded } from './seeded.ts';
 export { skipUnless } from './skip-unless.ts';
+export { canMount, resizeDisk, smallDisk } from './small-disk.ts';
 export { bytesOf } from './snapshot-bytes.ts';
 export { type Failure, failureOf, Starvation } from './starvation.ts';
 export { stepCounter } from './step-counter.ts';

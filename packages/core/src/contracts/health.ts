@@ -37,7 +37,7 @@ export interface RecentError {
 }
 
 /**
- * The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right.
+ * The problems that a member also tells its clients. Decorations find most of them. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right.
  * `'watchesFull'`: the member refuses further watches.
  * `'mapsNearlyFull'`: the maps use 80 % of a limit. `'migrationFailed'`: `migrate` of the member definition fails.
  * `'stateEdited'`: the application's code treats its stored data differently than before.
@@ -45,9 +45,11 @@ export interface RecentError {
  * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job. `'jobsPaused'`: a kind of job is paused.
  * `'jobsHanging'`: a run goes on after its job was cancelled or replaced. `'runsAbandoned'`: a handler still works after its run was given up.
  * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
+ * `'snapshotsFailing'`: the latest snapshot has failed, so the log keeps growing. `'diskNearlyFull'`: less than the storage's reserve is free.
  */
 export type DecorationProblemCode =
   | 'appendsWaiting'
+  | 'diskNearlyFull'
   | 'jobsFailed'
   | 'jobsHanging'
   | 'jobsPaused'
@@ -56,6 +58,7 @@ export type DecorationProblemCode =
   | 'mapsNearlyFull'
   | 'migrationFailed'
   | 'runsAbandoned'
+  | 'snapshotsFailing'
   | 'stateEdited'
   | 'statesDiffer'
   | 'watchesFull'

@@ -16,7 +16,7 @@ import type { LoggedEntry } from './logged-entry.ts';
 import type { NodeInfo, Sender } from './node-info.ts';
 import type { CoordNum, IncarnationId, NodeId, RoundNum, RoundRange } from './numbers.ts';
 import type { Pace } from './pace.ts';
-import type { StorageHolders, StoredSnapshot } from './storage.ts';
+import type { LowSpace, StorageHolders, StoredSnapshot } from './storage.ts';
 
 /**
  * Exchanges messages with processes that need not be members. Anyone on the bus can send to it, so the decoration must check each message
@@ -100,6 +100,8 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
    * the storage cannot tell.
    */
   readonly storageHolders: StorageHolders | undefined;
+  /** Set while less than the reserve of the node's storage is free. */
+  readonly lowSpace: LowSpace | undefined;
   /**
    * `isCopy` becomes true when the node installs the snapshot of another node. A decoration that has verified the copied state sets it back to
    * false. Each snapshot stores the value, so it survives a restart.
@@ -135,6 +137,8 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
   readonly waitingAppends: { readonly count: number; readonly bytes: number };
   /** Checks and normalises a node's address with `Transport.checkedAddress`. Returns the address as it is if the bus uses no addresses. */
   checkedAddress(this: void, node: NodeInfo): string | undefined;
+  /** Calls `check` with each entry before this node appends it, in whichever layer. To refuse the entry, `check` throws an `AppendError`. */
+  checkAppends(this: void, check: (entry: AnyLogEntry) => void): void;
   /** Returns the rounds in which a leader may propose now, and their voters. */
   openRounds(this: void): OpenRounds;
   /** Returns the details of this node's leadership, or `undefined` if it does not lead. `node.status` may reflect a change a little later. */

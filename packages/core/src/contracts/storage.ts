@@ -66,6 +66,14 @@ export interface StorageProgress {
   readonly bytesTotal?: number;
 }
 
+/** The free space of a storage that has begun to use its reserve: the space that it needs to log deletions, and to store a smaller snapshot. */
+export interface LowSpace {
+  readonly freeBytes: number;
+  readonly reserveBytes: number;
+  /** True if the latest snapshot did not fit, or did not restore the reserve. Only a smaller state or more space can help then. */
+  readonly isSnapshotFutile: boolean;
+}
+
 /** The content of a storage at the time it is opened. */
 export interface StoredLog {
   /**
@@ -110,6 +118,8 @@ export interface Storage {
    * Clients may see both texts.
    */
   readonly shortage?: { readonly lack: string; readonly remedy: string } | undefined;
+  /** Set while less than the storage's reserve is free. The node then reports the problem `diskNearlyFull`, and stores snapshots sooner. */
+  readonly lowSpace?: LowSpace | undefined;
   /**
    * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of `append` or
    * `saveSnapshot`. If it is closed before such a call, it leaves everything as it found it. The content is not known to be durable

@@ -29,6 +29,8 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   memberDown: { graceMs: 60_000, ended: 'all members answer again' },
   notVoting: { graceMs: 30_000, ended: 'this node votes' },
   noVotes: { graceMs: 0, ended: 'this node no longer waits for votes' },
+  snapshotsFailing: { graceMs: 0, ended: 'this node stores snapshots again' },
+  diskNearlyFull: { graceMs: 0, calmMs: 20_000, ended: 'the disk has free space again' },
   statesDiffer: { graceMs: 4_000, ended: 'this node no longer knows of a different state' },
   loopEnded: { graceMs: 0, ended: '' },
   voterBehind: { graceMs: 4_000, ended: 'the cluster no longer waits for a voter that is behind' },

@@ -35,6 +35,10 @@ export class ObservedStorage implements Storage {
     return this.#inner.retainedFrom;
   }
 
+  get lowSpace(): Storage['lowSpace'] {
+    return this.#inner.lowSpace;
+  }
+
   async open(): Promise<StoredLog> {
     const life = this.#life;
     const { records } = await this.#inner.open();

@@ -27,5 +27,6 @@ export function watchedFiles(files: FileSystem, onError: (code: string | undefin
     uniqueId: () => files.uniqueId(),
     atEndOfTurn: (callback) => files.atEndOfTurn(callback),
     ...(files.after !== undefined && { after: files.after.bind(files) }),
+    ...(files.space !== undefined && { space: files.space.bind(files) }),
   };
 }

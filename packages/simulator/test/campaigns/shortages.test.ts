@@ -1,4 +1,4 @@
-// Goal: no node fails for a shortage of descriptors, memory or space for a snapshot, the cluster recovers when it ends, and a power cut meanwhile
+// Goal: no node fails for a shortage of descriptors, memory or disk space, the cluster recovers when it ends, and a power cut meanwhile
 // loses nothing (H126). Method: seeded shortages on the disks of nodes with short logs, together with crashes, stops, cuts and a new member.
 import { failingFiles, seedCount } from '@paxakos/testing';
 import test from 'ava';
@@ -26,25 +26,33 @@ function faultsOf(random: SeededRandom, founders: readonly string[]): Fault[] {
   return [...faults, { at: 3_000 + random.below(6_000), kind: 'add', node: 'd', votes: true }];
 }
 
-/** Gives each disk timers, and two shortages. The first one hits all nodes at once. Notes each kind of file whose call has failed. */
+/** Gives each disk timers, and two shortages. The first one hits all nodes at once. Notes each kind of file whose call has failed, and low space. */
 function addShortages(world: World, random: SeededRandom, hit: Set<string>): void {
   const shortage = () => {
     const from = 2_500 + random.below(loadMs - 4_000);
-    const code = random.pick(['EMFILE', 'ENFILE', 'ENOMEM', 'ENOSPC']);
+    const code = random.pick(['EMFILE', 'ENFILE', 'ENOMEM', 'ENOSPC', 'ENOSPC']);
     return { from, to: Math.min(loadMs, from + random.pick([50, 1_000, 7_000])), code, share: random.pick([0.2, 1]) };
   };
   const common = shortage();
   for (const { disk } of world.hosts) {
     const shortages = [common, shortage()];
     const filesOf = disk.files.bind(disk);
+    // A disk is nearly full for some time before it is full. The storage then makes small log files and keeps no old entries, and snapshots come sooner.
+    const space = async (): Promise<{ freeBytes: number; totalBytes: number }> => {
+      const { now } = world.scheduler;
+      const isLow = shortages.some(({ code, from, to }) => code === 'ENOSPC' && now >= from - 3_000 && now < to);
+      if (isLow) hit.add('low space');
+      return { freeBytes: isLow ? 0 : 2 ** 30, totalBytes: 2 ** 30 };
+    };
     disk.files = (life) =>
-      failingFiles({ ...filesOf(life), after: life.after.bind(life) }, ({ name, path, writesLog }) => {
+      failingFiles({ ...filesOf(life), after: life.after.bind(life), space }, ({ name, path, writesLog }) => {
         const { now } = world.scheduler;
         const { code, share = 0 } = shortages.find(({ from, to }) => now >= from && now < to) ?? {};
         // Only a call that opens something needs a descriptor. A failed check of the lock would end the work before it reaches its file.
         const needsIt = code === 'ENOMEM' ? !writesLog : ['open', 'list', 'syncDirectory', 'lock'].includes(name);
-        const mayFail = code === 'ENOSPC' ? /snapshot-.*\.tmp$/.test(path) : needsIt;
+        const mayFail = code === 'ENOSPC' ? path.endsWith('.tmp') && !writesLog && name !== 'close' : needsIt;
         if (code === undefined || !mayFail || !random.chance(share)) return undefined;
+        if (code === 'ENOSPC' && path.includes('.seg')) hit.add('no space for a log file');
         // This lets a start or a stop reject, as with a disk that hangs. `failures` shows whether a running node has failed.
         world.observe({ type: 'harmed', life, by: code === 'ENOSPC' ? code : 'hang' });
         if (name === 'open') hit.add(path.replace(/^.*\/|-\d+/g, ''));
@@ -93,5 +101,6 @@ test('H126: shortages stop no node, and power cuts during them lose nothing', as
   const count = seedCount(100, 8);
   for (let seed = from; seed < from + count; seed += 1)
     t.deepEqual(await problemsOf(seed, hit), [], `FROM=${seed} SEEDS=1`);
-  for (const file of count < 8 ? [] : ['log.seg', 'log.seg.tmp', 'snapshot.state.tmp']) t.true(hit.has(file), file);
+  const cases = ['log.seg', 'log.seg.tmp', 'snapshot.state.tmp', 'low space', 'no space for a log file'];
+  for (const each of count < 8 ? [] : cases) t.true(hit.has(each), each);
 });

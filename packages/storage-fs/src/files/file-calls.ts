@@ -1,6 +1,6 @@
 // The `node:fs` functions that the storage needs. They run on the storage's own threads, so they do not wait for libuv's thread pool. No other
 // module may call `node:fs`.
-import fs, { type BigIntStats } from 'node:fs';
+import fs, { type BigIntStats, type StatsFs } from 'node:fs';
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { fileThreads } from './file-threads.ts';
 
@@ -43,7 +43,8 @@ export const realpath = (path: string): Promise<string> => withPath('realpath', 
 export const removeTree = (path: string): Promise<void> => withPath('rm', path, { recursive: true, force: true });
 export const rename = (from: string, to: string): Promise<void> => withPath('rename', from, to);
 export const stat = (path: string): Promise<FileStats> => withPath('stat', path, exact);
-export const statfs = (path: string): Promise<{ readonly type: number }> => withPath('statfs', path);
+export const statfs = (path: string): Promise<Pick<StatsFs, 'type' | 'bsize' | 'blocks' | 'bfree' | 'bavail'>> =>
+  withPath('statfs', path);
 export const symlink = (target: string, path: string): Promise<void> => withPath('symlink', target, path);
 export const unlink = (path: string): Promise<void> => withPath('unlink', path);
 export const writeFile = (path: string, text: string, options?: { readonly flag: string }): Promise<void> =>

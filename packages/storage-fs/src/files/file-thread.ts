@@ -43,9 +43,10 @@ const run = ({ name, args, length, syncs }) => {
   const call = fs[name + 'Sync'];
   const value = length === undefined ? call(...args) : call(args[0], shared, 0, length, args[1]);
   if (syncs && value === length) fs.fdatasyncSync(args[0]);
+  if (name === 'statfs') return { ...value };
   if (!name.includes('stat')) return value;
-  const { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs, type } = value;
-  return { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs, type };
+  const { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs } = value;
+  return { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs };
 };
 const answer = (call) => {
   try {

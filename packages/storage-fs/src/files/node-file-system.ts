@@ -12,6 +12,7 @@ import {
   readdir,
   rename,
   stat,
+  statfs,
   unlink,
   write,
 } from './file-calls.ts';
@@ -97,6 +98,12 @@ export const nodeFileSystem: FileSystem = {
   remove: unlink,
   syncDirectory,
   lock: lockDirectory,
+  async space(path) {
+    const { bavail, bfree, blocks, bsize } = await statfs(path);
+    // A file system can set blocks aside for root.
+    const free = process.geteuid?.() === 0 ? bfree : bavail;
+    return { freeBytes: free * bsize, totalBytes: blocks * bsize };
+  },
   uniqueId: () => randomBytes(16),
   atEndOfTurn: (callback) => realTime.setImmediate(callback),
   after(delayMs, callback, keepsAlive) {

@@ -3,11 +3,11 @@ import type { BackgroundFailures } from '../background-failures.ts';
 import type { DirectoryLock, FileSystem, OpenFile } from '../files/file-system.ts';
 import { writeDurably } from '../files/write-all.ts';
 import { isShortage, storageErrors } from '../storage-errors.ts';
-import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
+import { frameHeaderBytes, frameKinds, type LogFrameKind, segmentHeaderBytes, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
 import type { RecoveredLog } from './recover-log.ts';
 import { Segment, segmentPath } from './segment.ts';
-import { SegmentPreallocator } from './segment-preallocator.ts';
+import { SegmentPreallocator, type SegmentSizing } from './segment-preallocator.ts';
 import { SyncMark } from './sync-mark.ts';
 
 /** Records that are written together. All calls to `append` that added records to a group return the same `Promise`. */
@@ -31,7 +31,7 @@ const groupBytesMax = 1_048_576;
  * one sync. The next write begins only after that sync. Recovery depends on this order.
  *
  * A failed write or sync poisons the writer. The steps before a write, such as creating the next segment, leave no byte of the log in doubt. If
- * they fail for a shortage, the groups wait until it ends. The node limits their size, as it does for a slow disk (H87).
+ * they fail for a shortage or a full disk, the groups wait until that ends. The node limits their size, as it does for a slow disk (H87).
  */
 export class LogWriter {
   /** The segments in order. New frames are written to the last one. */
@@ -63,7 +63,7 @@ export class LogWriter {
     lock: DirectoryLock,
     directory: string,
     log: RecoveredLog,
-    capacityBytes: number,
+    sizing: SegmentSizing,
     failures: BackgroundFailures,
   ) {
     this.#files = files;
@@ -72,7 +72,7 @@ export class LogWriter {
     this.segments = [...log.segments];
     this.#log = log;
     this.#failures = failures;
-    this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare, failures);
+    this.#preallocator = new SegmentPreallocator(files, directory, log.logId, sizing, log.spare, failures);
     this.#nextSequence = this.#active.endSequence;
     this.#isClean = log.isClean;
   }
@@ -208,7 +208,7 @@ export class LogWriter {
     if (checked !== undefined) await checked.catch(() => this.#waitFor(() => this.#lock.check(path, this.#file)));
     // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
     const isFull = endOffset + bytesLength + frameHeaderBytes > header.capacityBytes;
-    if (isFull && endFrame > firstFrame && kind === frameKinds.records) await this.#startNextSegment();
+    if (isFull && endFrame > firstFrame && kind === frameKinds.records) await this.#startNextSegment(bytesLength);
     await this.#writeFrame(records, kind);
     const active = this.#active;
     if (active.endOffset > active.header.capacityBytes / 2) this.#preallocator.prepare(active.number + 1);
@@ -218,9 +218,10 @@ export class LogWriter {
    * Continues the log in the next segment. The current segment ends with a `seal` frame, which says that the log continues. So the new segment must
    * exist before the seal is written, and the seal must be durable before the new segment gets a frame.
    */
-  async #startNextSegment(): Promise<void> {
+  async #startNextSegment(frameBytes: number): Promise<void> {
     const { number } = this.#active;
-    const next = await this.#waitFor(() => this.#preallocator.take(number + 1));
+    const neededBytes = segmentHeaderBytes + frameBytes + frameHeaderBytes;
+    const next = await this.#waitFor(() => this.#preallocator.take(number + 1, neededBytes));
     try {
       // The next segment may have been open for a long time. If its file is gone, the seal would point to a missing segment, and the whole log would
       // be unreadable.

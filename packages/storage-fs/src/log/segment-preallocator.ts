@@ -1,5 +1,7 @@
 import type { BackgroundFailures } from '../background-failures.ts';
+import type { DiskSpace } from '../disk-space.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
+import { isFull } from '../storage-errors.ts';
 import type { SegmentHeader } from './format.ts';
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
@@ -10,12 +12,25 @@ export interface PreparedSegment {
   readonly file: OpenFile;
 }
 
-/** Creates the next segment before the current one is full, so that the log can continue there immediately. */
+/** What decides the size of a new segment. */
+export interface SegmentSizing {
+  /** The usual size. */
+  readonly capacityBytes: number;
+  readonly space: DiskSpace;
+}
+
+const smallBytesMin = 4_096;
+
+/**
+ * Creates the next segment before the current one is full, so that the log can continue there immediately. On a nearly full disk, it creates small
+ * segments. So the log takes no more of the reserve than it needs, and can use the last of the space.
+ */
 export class SegmentPreallocator {
   readonly #files: FileSystem;
   readonly #directory: string;
   readonly #logId: Uint8Array;
   readonly #capacityBytes: number;
+  readonly #space: DiskSpace;
   readonly #failures: BackgroundFailures;
   /** An empty segment that already existed when the log was opened. */
   #spare: SegmentHeader | undefined;
@@ -24,13 +39,15 @@ export class SegmentPreallocator {
   /** The numbers of the last segments for which `prepare` was called, and that `take` has returned. */
   #prepared = 0;
   #taken = 0;
+  /** The number of the last segment that did not fit on the disk with the usual size. */
+  #tooLarge = 0;
   #shallStop = false;
 
   constructor(
     files: FileSystem,
     directory: string,
     logId: Uint8Array,
-    capacityBytes: number,
+    { capacityBytes, space }: SegmentSizing,
     spare: SegmentHeader | undefined,
     failures: BackgroundFailures,
   ) {
@@ -38,6 +55,7 @@ export class SegmentPreallocator {
     this.#directory = directory;
     this.#logId = logId;
     this.#capacityBytes = capacityBytes;
+    this.#space = space;
     this.#spare = spare;
     this.#failures = failures;
   }
@@ -54,9 +72,15 @@ export class SegmentPreallocator {
     this.#failures.attempt(work, task).catch((error: unknown) => this.#failures.failed(work, error));
   }
 
-  /** Resolves when the segment is ready. If it could not be created in advance, tries again. */
-  async take(number: number): Promise<PreparedSegment> {
-    const made = (await this.#making?.catch(() => undefined)) ?? (await this.#made(number));
+  /** Resolves when the segment is ready. If it could not be created in advance, tries again. `neededBytes` is its size with the first frame. */
+  async take(number: number, neededBytes: number): Promise<PreparedSegment> {
+    let made = (await this.#making?.catch(() => undefined)) ?? (await this.#made(number, neededBytes));
+    // A small segment must not grow by a write of the log, because that write could fill the disk. It is still empty, so a larger one can replace it.
+    if (made !== undefined && made.header.capacityBytes < Math.min(neededBytes, this.#capacityBytes)) {
+      await made.file.close().catch(() => {});
+      this.#making = undefined;
+      made = await this.#made(number, neededBytes);
+    }
     this.#making = undefined;
     this.#taken = number;
     if (made === undefined) throw new Error('the storage was closed while a segment was being created');
@@ -74,21 +98,35 @@ export class SegmentPreallocator {
     }
   }
 
-  #made(number: number): Promise<PreparedSegment | undefined> {
-    this.#making ??= this.#make(number).catch((error: unknown) => {
+  #made(number: number, neededBytes = 0): Promise<PreparedSegment | undefined> {
+    this.#making ??= this.#make(number, neededBytes).catch((error: unknown) => {
       this.#making = undefined;
       throw error;
     });
     return this.#making;
   }
 
-  async #make(number: number): Promise<PreparedSegment | undefined> {
+  async #make(number: number, neededBytes: number): Promise<PreparedSegment | undefined> {
     const spare = this.#spare;
     this.#spare = undefined;
     if (spare !== undefined) {
       return { header: spare, file: await this.#files.open(segmentPath(this.#directory, number), 'write') };
     }
-    const header = { logId: this.#logId, number, capacityBytes: this.#capacityBytes };
+    // No snapshot can free the current segment or the next one, so a large segment must leave space to spare.
+    if (number !== this.#tooLarge && (await this.#space.measure()) >= 2 * this.#capacityBytes) {
+      try {
+        return await this.#create(number, this.#capacityBytes);
+      } catch (error) {
+        // The free space of a volume says nothing about a user's quota.
+        if (!isFull(error)) throw error;
+        this.#tooLarge = number;
+      }
+    }
+    return await this.#create(number, Math.max(smallBytesMin, Math.floor(this.#capacityBytes / 16), neededBytes));
+  }
+
+  async #create(number: number, capacityBytes: number): Promise<PreparedSegment | undefined> {
+    const header = { logId: this.#logId, number, capacityBytes };
     const file = await makeSegment(this.#files, this.#directory, header, () => this.#shallStop);
     return file === undefined ? undefined : { header, file };
   }

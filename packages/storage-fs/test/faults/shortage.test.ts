@@ -1,10 +1,10 @@
-// Goal: a shortage of descriptors, memory or space for a snapshot stops nothing for good and loses nothing, unless a write or sync of the log
+// Goal: a shortage of descriptors, memory or space stops nothing for good and loses nothing, unless a write or sync of the log
 // fails (H126). Method: on a simulated disk, make each call to the file system fail in turn, once or for a while, and cut the power meanwhile.
 import { cases, type FileSystemCall, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { bytesOf, directory, Model, randomOf, snapshotOf, storageOver } from '../model.ts';
 import { countOf, ShortRun } from '../short-run.ts';
-import type { SimulatedDisk } from '../simulated-disk.ts';
+import { SimulatedDisk } from '../simulated-disk.ts';
 
 async function opened(seed = 2): Promise<ShortRun> {
   const run = new ShortRun(new Model(seed));
@@ -17,9 +17,9 @@ const work = (run: ShortRun): Promise<void> => run.settled(run.work(4, 3));
 const large = [{ parts: [bytesOf(1, 3_000)] }];
 const textOf = ({ name, path }: FileSystemCall, at: number): string => `call ${at}, ${name} ${path}`;
 
-/** The calls that need space: those that write a snapshot, name it, or delete what it replaces. */
-const isOfSnapshot = ({ name, path }: FileSystemCall): boolean =>
-  name === 'remove' || (path.includes('snapshot-') && (path.endsWith('.tmp') || name === 'rename'));
+/** The calls that need space: those that write a snapshot or a new segment, name it, or delete what it replaces. */
+const needsSpace = ({ name, path, writesLog }: FileSystemCall): boolean =>
+  name === 'remove' || (path.endsWith('.tmp') && !writesLog && (name !== 'close' || path.includes('snapshot-')));
 
 async function allCalls(): Promise<readonly FileSystemCall[]> {
   const whole = await opened();
@@ -42,7 +42,7 @@ for (const [code, forMs] of cases(
   ],
 )) {
   test(`H126 the storage goes on if calls fail with ${code} for ${forMs} ms, beginning at any call`, async (t) => {
-    const mayFail = (call: FileSystemCall): boolean => (code === 'ENOSPC' ? isOfSnapshot(call) : !call.writesLog);
+    const mayFail = (call: FileSystemCall): boolean => (code === 'ENOSPC' ? needsSpace(call) : !call.writesLog);
     const calls = await allCalls();
     const reported = new Set<string>();
     for (const [at, first] of calls.entries()) {
@@ -65,9 +65,15 @@ for (const [code, forMs] of cases(
       t.is(run.disk.openFiles, 0, textOf(first, at));
       for (const { reason } of run.troubles) reported.add(/could not ([a-z ]+) \(/.exec(reason)?.[1] ?? 'recovered');
     }
-    const ofSnapshots = ['delete an old file', 'recovered', 'store a snapshot'];
-    const others = ['continue the log', 'prepare the next log file', 'read a file', 'record the length of the log'];
-    for (const each of code === 'ENOSPC' ? ofSnapshots : [...ofSnapshots, ...others, 'write a note'])
+    const ofSpace = [
+      'continue the log',
+      'delete an old file',
+      'prepare the next log file',
+      'recovered',
+      'store a snapshot',
+    ];
+    const others = ['read a file', 'record the length of the log'];
+    for (const each of code === 'ENOSPC' ? ofSpace : [...ofSpace, ...others, 'write a note'])
       t.true(reported.has(each), each);
   });
 }
@@ -159,7 +165,7 @@ test('H126 while the log waits for a segment, a snapshot rejects at once, and cl
   });
   t.deepEqual(
     run.troubles.map(({ reason }) => reason.replace(/ \(EMFILE.*?\)/, '')),
-    ['prepare the next log file', 'record the length of the log', 'continue the log', 'store a snapshot'].map(
+    ['record the length of the log', 'prepare the next log file', 'continue the log', 'store a snapshot'].map(
       (what) => `/data/log: could not ${what}, and will try again: raise the limit on open files (ulimit -n)`,
     ),
   );
@@ -204,7 +210,7 @@ async function campaign(seed: number): Promise<void> {
     run.codeFor = (call) => {
       const code = ['EMFILE', 'ENFILE', 'ENOMEM', 'ENOSPC'][random(4)] as string;
       if (random(40) === 0) shortage = { until: run.now + 1 + random(1_500), code, ofFour: 1 + random(4) };
-      const mayFail = shortage.code === 'ENOSPC' ? isOfSnapshot(call) : !call.writesLog;
+      const mayFail = shortage.code === 'ENOSPC' ? needsSpace(call) : !call.writesLog;
       return run.now < shortage.until && mayFail && random(4) < shortage.ofFour ? shortage.code : undefined;
     };
     await run.settled(run.work(1 + random(4), 1 + random(4)));
@@ -215,9 +221,42 @@ async function campaign(seed: number): Promise<void> {
   }
 }
 
+/** Runs three lives on a disk that is often nearly full or full, so that segments of all sizes follow and replace each other. */
+async function spaceCampaign(seed: number): Promise<void> {
+  const random = randomOf(seed);
+  const model = new Model(seed);
+  let disk = new SimulatedDisk();
+  const space = async () => ({ freeBytes: random(8) === 0 ? 1_000_000 : 0, totalBytes: 1_000_000 });
+  for (let life = 0; life < 3; life += 1) {
+    const run = new ShortRun(model, Object.assign(disk, { space }), 8_192);
+    await model.check(run.storage);
+    run.disk.isSlow = random(2) === 0;
+    const keptOfFour = random(5);
+    const isKept = (): boolean => random(4) < keptOfFour;
+    const cuts: Promise<unknown>[] = [];
+    run.disk.onCall = () => void (random(4) === 0 && cuts.push(run.checkPowerCut(isKept).catch((error) => error)));
+    let fullUntil = 0;
+    run.codeFor = (call) => {
+      if (random(40) === 0) fullUntil = run.now + 1 + random(1_500);
+      const mayFail = needsSpace(call) || call.name === 'syncDirectory';
+      return run.now < fullUntil && mayFail && random(4) > 0 ? 'ENOSPC' : undefined;
+    };
+    await run.settled(run.work(1 + random(4), 1 + random(6)));
+    disk = run.disk.cut(isKept);
+    for (const error of await Promise.all(cuts)) if (error !== undefined) throw error;
+  }
+}
+
+test('H131 a power cut on a nearly full disk loses no acknowledged data', async (t) => {
+  t.timeout(600_000);
+  const from = Number(process.env.FROM ?? 1);
+  for (let seed = from; seed < from + seedCount(500, 20); seed += 1)
+    await t.notThrowsAsync(spaceCampaign(seed), `FROM=${seed} SEEDS=1`);
+});
+
 test('H126 a power cut during random shortages, or during the recovery from them, loses no acknowledged data', async (t) => {
   t.timeout(600_000);
-  const from = Number(process.env['FROM'] ?? 1);
+  const from = Number(process.env.FROM ?? 1);
   for (let seed = from; seed < from + seedCount(500, 20); seed += 1)
     await t.notThrowsAsync(campaign(seed), `FROM=${seed} SEEDS=1`);
 });

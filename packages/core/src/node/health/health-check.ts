@@ -1,6 +1,14 @@
-import type { DecorationProblem, Health, HealthOptions, Message, NodeId } from '../../contracts/index.ts';
+import type {
+  DecorationProblem,
+  Health,
+  HealthOptions,
+  HealthProblem,
+  Message,
+  NodeId,
+} from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
 import type { IncarnationId } from '../../contracts/numbers.ts';
+import { thrownText } from '../../internal/index.ts';
 import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
 import { floorProblem } from '../members/format-floor.ts';
 import { loopProblem, problem, tolerated } from '../runtime/health-problem.ts';
@@ -10,11 +18,16 @@ import { nodeProblem, votingProblem } from './own-problems.ts';
 import { lagProblem, quorumProblem } from './quorum-problems.ts';
 import { SlowStorage } from './slow-storage.ts';
 import { slownessOf } from './slowness.ts';
+import { snapshotProblem, spaceProblem } from './storage-problems.ts';
 import { cannotVote, greatestCommittedOf, nextEpochOf } from './voter-progress.ts';
 
 /** Carries out `node.health`: probes the other members, and gathers the problems of the node, of its cluster and of its decorations. */
 export class HealthCheck {
-  readonly finders: Set<() => DecorationProblem | undefined> = new Set([() => loopProblem(this.#endedLoops)]);
+  readonly finders: Set<() => DecorationProblem | undefined> = new Set([
+    () => loopProblem(this.#endedLoops),
+    () => spaceProblem(this.#core.options.storage.lowSpace),
+    () => snapshotProblem(this.#core.snapshots.failure),
+  ]);
   readonly failures: AppendFailures;
   readonly slowStorage: SlowStorage;
   readonly #endedLoops = new Set<string>();
@@ -39,8 +52,9 @@ export class HealthCheck {
     const { appends, applier, contacts, driver, newcomers, options, protocol, status } = this.#core;
     const { audience, clusterId, leader, participation, peers, writes } = protocol.view;
     const now = options.clock.now();
-    const quorum = quorumProblem(this.#core, answers, now - askedAt);
-    const hasQuorum = quorum === undefined || quorum.code === 'memberDown';
+    // A halted node has asked nobody, so it knows nothing about the other members.
+    const quorum = driver.halted ? undefined : quorumProblem(this.#core, answers, now - askedAt);
+    const hasQuorum = !driver.halted && (quorum === undefined || quorum.code === 'memberDown');
     const stall = hasQuorum
       ? (this.failures.abstentionProblem(now) ??
         lagProblem(this.#core, answers, reported) ??
@@ -59,10 +73,7 @@ export class HealthCheck {
     ];
     const own = all.filter((each) => each !== undefined);
     const added = driver.halted ? [] : [...this.finders].flatMap((find) => find() ?? []);
-    const details = [
-      ...own,
-      ...added.map(({ code, message, remedy }) => ({ code, message: escapeText(message), remedy })),
-    ];
+    const details = [...own, ...added.map((each) => this.#detailOf(each))];
     const isWriting = now < writes.hangsAt && !writes.isBusy;
     return {
       isHealthy:
@@ -95,6 +106,12 @@ export class HealthCheck {
       queuedAppends: appends.size,
       lastErrors: this.failures.lastErrors(now),
     };
+  }
+
+  /** The error of a snapshot is not for clients, so only the node's own health quotes it. */
+  #detailOf({ code, message, remedy }: DecorationProblem): HealthProblem {
+    const cause = code === 'snapshotsFailing' ? ` (${escapeText(thrownText(this.#core.snapshots.failure))})` : '';
+    return { code, message: `${escapeText(message)}${cause}`, remedy };
   }
 
   /** Probes the other members. Resolves once all of them have answered, the time is up, or the node stops. */

@@ -25,6 +25,7 @@ export interface HealthParts extends SlownessParts {
   readonly moved: { readonly remedy: string | undefined };
   readonly newcomers: Newcomers;
   readonly protocol: Protocol;
+  readonly snapshots: { readonly failure: unknown };
   readonly stopHooks: StopHooks;
 }
 

@@ -48,8 +48,6 @@ export class SnapshotSchedule {
   #binaryBytes = 0;
   /** The next snapshot is due when the log has grown by this factor times the average growth between two snapshots. */
   #dueShare: number;
-  /** The number of failures since the last success. */
-  failures = 0;
 
   constructor(options: { readonly random: Random; readonly snapshotEveryBytes: number | undefined }) {
     this.#everyBytes = options.snapshotEveryBytes;
@@ -82,19 +80,12 @@ export class SnapshotSchedule {
 
   /** Records that a snapshot of this size was stored. */
   stored(bytesLength: number, binaryBytes = 0): void {
-    this.failures = 0;
     this.#binaryBytes = binaryBytes;
     this.#storedBytes = bytesLength;
     this.#dueShare = this.#variedShare();
     // No bytes means that the storage has discarded the snapshot unread. Such a storage is not durable, so no log is ever
     // replayed, and snapshots can be rare.
     if (bytesLength === 0) this.#everyBytes ??= defaultBytesMax;
-  }
-
-  /** Records that no snapshot could be taken. Each failure doubles the growth before the next attempt. */
-  failed(): void {
-    this.failures += 1;
-    this.#dueShare *= 2;
   }
 
   /** Returns the growth as a multiple of the average growth between two snapshots. */

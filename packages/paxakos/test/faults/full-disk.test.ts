@@ -1,0 +1,78 @@
+// Goal: an operator can delete the keys that have filled the volume of a sole member, also after a restart, and a member goes on once a full disk has
+// space again (H131). Method: real members on a small tmpfs.
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { canMount, skipUnless, smallDisk, until } from '@paxakos/testing';
+import ava from 'ava';
+import { isPaxakosError, type Replica, startNode, startReplica } from '../../src/index.ts';
+
+const test = skipUnless(canMount(), 'the right to mount', ava.serial);
+const value = 'x'.repeat(250_000);
+type Member = Replica<{ m: string }>;
+
+const options = { maps: { m: true }, locks: true, logger: false } as const;
+const entrances: Readonly<Record<string, (storage: string) => Promise<unknown>>> = {
+  startNode: (storage) => startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:', storage }),
+  startReplica: (storage) => startReplica({ ...options, storage }),
+};
+
+const codesOf = async (member: Member): Promise<string[]> => (await member.health()).details.map(({ code }) => code);
+
+const untilProblem = (member: Member, code: string, isThere = true): Promise<unknown> =>
+  until(
+    `${isThere ? 'the' : 'the end of the'} problem ${code}`,
+    async () => (await codesOf(member)).includes(code) === isThere,
+  );
+
+for (const [entrance, start] of Object.entries(entrances)) {
+  test(`H131 ${entrance}: keys that have filled the volume can be deleted after a restart, and writes then go on`, async (t) => {
+    const storage = join(smallDisk(t, '64m'), 'data');
+    let count = 0;
+    {
+      await using member = (await start(storage)) as Member;
+      const fill = async (): Promise<void> => {
+        for (; ; count += 1) await member.maps.m.set(`key ${count}`, value);
+      };
+      t.like(await t.throwsAsync(fill, { message: /disk of the only member is nearly full.*delete keys/ }), {
+        code: 'PAXAKOS_UNACCEPTABLE',
+        effect: 'none',
+      });
+      t.true(count > 100, `${count} keys`);
+      t.true((await codesOf(member)).includes('diskNearlyFull'));
+    }
+    await using member = (await start(storage)) as Member;
+    t.true((await member.maps.m.get(`key ${count - 1}`))?.value === value);
+    // The calls share batches, so a refused value must not take a deletion with it.
+    const refused = member.maps.m.set('more', value).catch((error: unknown) => {
+      if (!isPaxakosError(error, 'PAXAKOS_UNACCEPTABLE')) throw error;
+    });
+    await Promise.all([refused, ...Array.from({ length: count - 5 }, (_, at) => member.maps.m.delete(`key ${at}`))]);
+    await untilProblem(member, 'diskNearlyFull', false);
+    await member.maps.m.set('after', value);
+    t.false((await codesOf(member)).includes('snapshotsFailing'));
+  });
+
+  test(`H131 ${entrance}: locks cannot use up the reserve, and a member goes on once other files have made way`, async (t) => {
+    const mount = smallDisk(t, '64m');
+    await using member = (await start(join(mount, 'data'))) as Member;
+    await member.maps.m.set('old', 'value');
+    writeFileSync(join(mount, 'ballast'), new Uint8Array(44 * 2 ** 20));
+    await untilProblem(member, 'diskNearlyFull');
+    await t.throwsAsync(member.locks.take('lock'), { code: 'PAXAKOS_UNACCEPTABLE' });
+    await t.throwsAsync(member.maps.m.increment('count' as never), { code: 'PAXAKOS_UNACCEPTABLE' });
+    await member.maps.m.delete('old');
+    rmSync(join(mount, 'ballast'));
+    await untilProblem(member, 'diskNearlyFull', false);
+    await member.locks.using('lock', () => member.maps.m.set('new', 'value'));
+  });
+}
+
+test('H131 snapshots restore the reserve of a small volume, however much is written to a small state', async (t) => {
+  const mount = smallDisk(t, '36m');
+  await using member = (await entrances.startNode?.(join(mount, 'data'))) as Member;
+  for (let count = 0; count < 400; count += 1) {
+    await member.maps.m.set(`key ${count % 4}`, value);
+    await untilProblem(member, 'diskNearlyFull', false);
+  }
+  t.true((await member.maps.m.get('key 0'))?.value === value);
+});
