@@ -6,6 +6,14 @@ const of = (file, changes, tests = ['paxakos', 'campaigns/flow']) => mutantsOf(`
 const narrowLinks = ['paxakos', 'campaigns/narrow-links'];
 
 export const flowMutants = [
+  ...of(
+    'core/src/internal/open-calls',
+    [
+      ['H132 open calls have no limit', 'count.open >= count.max', 'count.open < 0'],
+      ['H132 a failed call stays counted', 'this.#leave();\n    throw error;', 'throw error;'],
+    ],
+    ['core', 'open-calls'],
+  ),
   ...of('link/src/member/answer-windows', [
     ['H113 answers do not wait their turn', 'if (weight === 0) return void', 'if (weight >= 0) return void'],
     ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;', 'hold up nobody'],

@@ -27,6 +27,7 @@ export { eachGroupIn } from './presence/group-listing.ts';
 export { recipesOf } from './recipe/define-recipe.ts';
 export type { ClientRecipe } from './recipe/index.ts';
 export { endOfCall } from './shared/end-of-call.ts';
+export { guardAppends } from './shared/guard-appends.ts';
 export { memberClocksOf } from './shared/member-clocks.ts';
 export { outsideTransactions } from './shared/running-transaction.ts';
 export { leasesIn } from './state/combined/coordinated.ts';

@@ -2,6 +2,7 @@ import type { ClusterTime, JobsOptions, ProbeReading, RecipeContext, SignalOptio
 import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
 import { JobSchemas, jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
+import { OpenCalls } from '@paxakos/core/internal';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
 import type { JobParts } from './jobs/job-attempt.ts';
@@ -73,6 +74,13 @@ const callsOutsideTransactions = [
   'pauseKind',
   'resumeKind',
 ] as const;
+/** `run` and `handle` last until they are stopped, and have limits of their own. */
+const limitedCalls = [
+  ...callsOutsideTransactions.filter((call) => call !== 'run'),
+  'list',
+  'jobs',
+  'jobKinds',
+] as const;
 
 /** The schedules of a member or a client. */
 export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewSource {
@@ -135,6 +143,7 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
       this,
       jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }, schemas),
     );
+    new OpenCalls().limit('schedules', calls, limitedCalls);
     return outsideTransactions('schedules', calls, callsOutsideTransactions);
   }
 

@@ -1,5 +1,5 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import { encodeWithin } from '@paxakos/core/internal';
+import { encodeWithin, OpenCalls } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink } from '@paxakos/link';
@@ -55,7 +55,7 @@ export function queryCalls(link: ClusterLink, expected: readonly string[], isMem
     };
     return followRemote(next, [given, endOfCall(link)]);
   };
-  return { query, watch };
+  return new OpenCalls().limit('', { query, watch }, ['query']);
 }
 
 function signalIn(call: string, options: WatchQueryOptions, others: readonly string[]): AbortSignal | undefined {

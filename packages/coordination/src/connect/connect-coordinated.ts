@@ -14,7 +14,7 @@ import { defineRecipe } from '../recipe/define-recipe.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';
 import { RecordSender } from '../recipe/record-sender.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
-import { outsideTransactions } from '../shared/running-transaction.ts';
+import { guardAppends } from '../shared/guard-appends.ts';
 import { recordEvictions } from './record-evictions.ts';
 import { recordLocks } from './record-locks.ts';
 /** The options of a client with locks, maps and recipes. */
@@ -69,7 +69,7 @@ export async function connectCoordinated<Values extends object, const D extends 
   client.on('trouble', ({ trouble }) => {
     if (trouble.type === 'lost') replicaRecords?.add('counter', 'locks_lost_total', trouble.count ?? 1);
   });
-  return outsideTransactions('', client, ['append']) as never;
+  return guardAppends(client) as never;
 }
 
 /** Builds the locks, the maps and the recipes of a client. */

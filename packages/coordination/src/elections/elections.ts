@@ -1,5 +1,5 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
-import { thrownText } from '@paxakos/core/internal';
+import { OpenCalls, thrownText } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { checkedLeaseNames } from '@paxakos/leaser/internal';
 import {
@@ -144,6 +144,7 @@ class LockElections implements Elections {
 
   constructor(parts: RecipeContext) {
     this.#parts = parts;
+    new OpenCalls().limit<Elections>('elections', this, ['run', 'leaderOf']);
     outsideTransactions<Elections>('elections', this, ['run']);
   }
 

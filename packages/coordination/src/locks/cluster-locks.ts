@@ -1,8 +1,10 @@
 import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contracts';
+import { OpenCalls } from '@paxakos/core/internal';
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
 import type { RevokeEntry } from '@paxakos/leaser/internal';
 import type { ClusterLink } from '@paxakos/link';
 import { outsideTransactions } from '../shared/running-transaction.ts';
+import { isReserved } from '../state/entries/reserved-names.ts';
 import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
 import type { LockPage } from './lock-page.ts';
@@ -13,6 +15,9 @@ type AppendRevocation = (entry: RevokeEntry, signal: AbortSignal | undefined) =>
 
 const nameLengthMax = 1_024;
 
+/** The built-in recipes limit their own calls, and a flood of the application's calls must not cost them a lock. */
+const isOfRecipe = (name: unknown): boolean => typeof name === 'string' && isReserved(name);
+
 /** The locks of a member or a client, with the calls that concern the locks of all processes. */
 export class ClusterLocks extends LeaseLocks implements Locks {
   readonly #link: ClusterLink;
@@ -22,6 +27,7 @@ export class ClusterLocks extends LeaseLocks implements Locks {
     super(parts);
     this.#link = parts.link;
     this.#append = append;
+    new OpenCalls().limit<Locks>('locks', this, ['using', 'take', 'revoke', 'holdersOf', 'list'], isOfRecipe);
     outsideTransactions<Locks>('locks', this, ['using', 'take', 'revoke']);
   }
 

@@ -1,3 +1,4 @@
+import type { OpenCalls } from '@paxakos/core/internal';
 import type { Probe } from '@paxakos/link/internal';
 import type { CallParts } from './calls/call-parts.ts';
 import type { TransactionRunner } from './transactions/transaction-runner.ts';
@@ -9,6 +10,7 @@ export interface MapParts extends CallParts {
   readonly transactions: Pick<TransactionRunner, 'carryOut'>;
   /** Lets traces observe the writes. */
   readonly probe: Probe;
+  readonly openCalls: OpenCalls;
   /** Each of these functions is called for each call of `countEvictions`. */
   readonly evictionRecorders: readonly EvictionRecorder[];
 }

@@ -42,13 +42,12 @@ const calls = [
   'set',
   'increment',
   'delete',
-  'watch',
-  'watchEntries',
   'getLimits',
   'getSharedLimits',
   'setLimits',
   'setDefaultLimits',
 ] as const;
+const watches = ['watch', 'watchEntries'] as const;
 const readNames = ['consistency', 'signal'];
 
 /** Returns a view of a map whose values are functions that decode them, so that a plugin can spread the decoding over time. */
@@ -73,7 +72,9 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     this.#format = format;
     this.#parts = parts;
     // The library's own maps are exempt, because the calls that use them throw under their own names.
-    if (!isLibraryMap(format.name)) outsideTransactions<ClusterMap<Value>>(`maps.${format.name}`, this, calls);
+    if (isLibraryMap(format.name)) return;
+    parts.openCalls.limit<ClusterMap<Value>>(`maps.${format.name}`, this, calls);
+    outsideTransactions<ClusterMap<Value>>(`maps.${format.name}`, this, [...calls, ...watches]);
   }
 
   deferred(): ReplicatedMap<() => Value> {

@@ -1,4 +1,5 @@
 import { StoppedError } from '@paxakos/core/contracts';
+import { OpenCalls } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import {
   checkedSignal,
@@ -21,6 +22,7 @@ export class LockPresence implements Presence {
 
   constructor(parts: RecipeContext) {
     this.#parts = parts;
+    new OpenCalls().limit<LockPresence>('presence', this, ['join', 'list']);
     outsideTransactions<LockPresence>('presence', this, ['join']);
     whenAborted(parts.stopping, () => void this.leaveAll());
   }

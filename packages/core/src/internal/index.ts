@@ -38,6 +38,7 @@ export { forwardedEntry } from './forwarded-entry.ts';
 export { refuseHiddenVariable } from './hidden-variable.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { KeptPlace, usesSendQueue } from './kept-place.ts';
+export { OpenCalls, openCallsMax, openReadsMax } from './open-calls.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
 export { type LongestWait, QueueWatch } from './queue-watch.ts';
 export { type QueuedAppend, SendQueue, type SendQueueCaller, type SessionName, withEffect } from './send-queue.ts';

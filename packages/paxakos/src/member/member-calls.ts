@@ -18,9 +18,7 @@ type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
 export async function memberCalls(
   definition: DefinedMember,
 ): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<ManagedClient, 'append'>): void }> {
-  const { describedAppends, outsideTransactions, queryCalls, untilReloaded } = await import(
-    '@paxakos/coordination/internal'
-  );
+  const { describedAppends, guardAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination/internal');
   const types = entryTypesOf(definition.state) ?? [];
   const versions = versionsOf(definition);
   const expired = new ExpiredWaits();
@@ -70,7 +68,7 @@ export async function memberCalls(
     equip(client) {
       append ??= client.append.bind(client);
       Reflect.deleteProperty(client, name);
-      Object.assign(client, outsideTransactions('', calls, ['append']));
+      Object.assign(client, guardAppends(calls));
     },
   };
 }

@@ -19,7 +19,7 @@ const endlessWindow = { appendsMax: Number.POSITIVE_INFINITY, bytesMax: Number.P
 /** The maximum total size of a node's large entries in flight. */
 const largeBytesMax = 8 * 1_024 * 1_024;
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
-const overheadBytes = 1_024;
+export const overheadBytes = 1_024;
 
 /** The dependencies of `AppendOrder`. */
 export interface AppendOrderParts {
