@@ -17,8 +17,8 @@ const clock = { now: () => 0, after: () => () => {} } as never;
 function open(schema: Zod) {
   const warnings: string[] = [];
   const decode = (given: Uint8Array): unknown => JSON.parse(Buffer.from(given).toString());
-  const warn = (reason: string): void => void warnings.push(reason);
-  return { warnings, map: new MapSchema(schema, { map: 'm', clock, warn, decode }) };
+  const onProblem = (reason: string): void => void warnings.push(reason);
+  return { warnings, map: new MapSchema(schema, { clock, onProblem, decode }) };
 }
 
 async function assertReads(t: ExecutionContext, schema: Zod, expected: object): Promise<void> {

@@ -226,7 +226,8 @@ test('golden: the formats of version 9', (t) => {
   const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
   const actual = { batch: hex(bytes), outcomes: hex(outcomes[1]), state: frozen };
   const planned: MapOperation[] = [];
-  const origin = { tokenOf: () => undefined, clock: { wallNow: () => 5 } as never };
+  const rules = { validData: (_: string, data: unknown) => data, trace: () => undefined };
+  const origin = { tokenOf: () => undefined, clock: { wallNow: () => 5 } as never, rules };
   jobPlanner((operation) => planned.push(operation), origin).plan('mail', 'a', { group: 'g', data: 1 });
   const claim = new TextEncoder().encode('{"format":2,"group":"g","holdsGroup":true,"token":');
   const step = { kind: 'start', key, lock: 'l', holder: 2, version: 1, head: claim, tail: Uint8Array.of(125) } as const;
