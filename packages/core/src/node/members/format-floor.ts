@@ -1,6 +1,6 @@
 // The floor is the set of formats that release 0.10 reads. This release writes them without asking its peers.
 import type { HealthProblem, NodeId } from '../../contracts/index.ts';
-import { ticketFormat } from '../../internal/index.ts';
+import { storageFormat, ticketFormat } from '../../internal/index.ts';
 import { problem } from '../runtime/health-problem.ts';
 
 /** The highest version of any format of the floor. `formatVersionMax` caps all formats with one number, so a new version is numbered above this one. */
@@ -10,10 +10,14 @@ export const formatFloor = 9;
  * Tells a member of 0.10 that all members read tickets which name a predecessor. Such a member sends its appends one at a time while a member is down
  * that it has never heard, unless a peer declares this format.
  */
-export const ticketsOfAllFormat: { readonly name: string; readonly version: number } = {
-  name: `${ticketFormat.name}/all`,
-  version: ticketFormat.version,
-};
+export const ticketsOfAll: ReadonlyMap<string, number> = /* @__PURE__ */ new Map([
+  ['paxakos/tickets/all', formatFloor],
+]);
+
+/** Returns true if a member that declares these formats may run 0.10, which declares version 8 of the storage. Later releases declare 9 or more. */
+export function isPreviousRelease(declared: ReadonlyMap<string, number>): boolean {
+  return (declared.get(storageFormat.name) ?? 1) < formatFloor;
+}
 
 /** Returns true if a member that declares these formats cannot read the floor. Every process that reads the floor declares `ticketFormat`. */
 export function isBelowFloor(declared: ReadonlyMap<string, number>): boolean {

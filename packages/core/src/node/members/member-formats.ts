@@ -12,7 +12,7 @@ import {
 } from '../../internal/index.ts';
 import { checkedInteger } from '../../plugin-kit/index.ts';
 import type { NodeParts } from '../runtime/node-parts.ts';
-import { isBelowFloor, ticketsOfAllFormat } from './format-floor.ts';
+import { isBelowFloor, isPreviousRelease, ticketsOfAll } from './format-floor.ts';
 import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 
@@ -65,7 +65,6 @@ export class MemberFormats {
     this.keepsNotes = Object.keys(own).length > 0;
     this.#stored = Object.keys(stored);
     for (const [name, version] of Object.entries(stored)) this.declare(name, version);
-    this.declare(ticketsOfAllFormat.name, ticketsOfAllFormat.version);
     if (communicator.afterTransfers !== undefined) this.declare(overlapFormat.name, overlapFormat.version);
   }
 
@@ -156,6 +155,7 @@ export class MemberFormats {
     else if (isPeer) this.#exchange.note(sender);
     const declared = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
     if (declared === undefined) return isOwn;
+    if (isPreviousRelease(declared)) this.#exchange.revise(ticketsOfAll);
     const kept = this.keepsNotes ? [...declared].filter(([name]) => this.#stored.includes(name)) : [];
     this.#memory.keep(sender.id, new Map(kept));
     return isOwn;
