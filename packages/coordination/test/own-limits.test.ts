@@ -16,7 +16,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     const { stock, config } = maps;
     t.is(await clock.run(stock.getLimits()), undefined);
     t.like(await clock.run(maps.setLimits({ map: 'stock', keysMax: 2 })), {
-      keysMax: 65_536,
+      keysMax: 1_048_576,
       maps: { stock: { keysMax: 2, bytesMax: 2 ** 26, keyCount: 0 } },
     });
     await clock.run(Promise.all([stock.set('a', 1), stock.set('b', 1), config.set('c', 1)]));
@@ -50,7 +50,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       Promise.all(Array.from({ length: 1_024 }, (_, at) => maps.setLimits({ map: `${at}`, keysMax: 1 }))),
     );
     t.like(await clock.failure(maps.stock.setLimits({ keysMax: 1 })), { code: 'PAXAKOS_INVALID' });
-    t.like(await clock.run(maps.getLimits()), { keysMax: 65_536 });
+    t.like(await clock.run(maps.getLimits()), { keysMax: 1_048_576 });
   });
 }
 
@@ -124,8 +124,8 @@ test('setLimits: warns if one map may use all that the maps share, whichever lim
     () => maps.stock.setLimits(mebibytes(256)),
     () => maps.setLimits(mebibytes(128)),
     () => maps.stock.setLimits(none),
-    () => maps.config.setDefaultLimits({ keysMax: 65_536 }),
-    () => maps.config.setDefaultLimits({ keysMax: 65_536 }),
+    () => maps.config.setDefaultLimits({ keysMax: 1_048_576 }),
+    () => maps.config.setDefaultLimits({ keysMax: 1_048_576 }),
   ])
     await cluster.clock.run<unknown>(call());
   t.deepEqual(
@@ -135,7 +135,7 @@ test('setLimits: warns if one map may use all that the maps share, whichever lim
     [
       'the map "stock" may have 256.0 MiB, but all maps together may have 64.0 MiB',
       'the map "stock" may have 256.0 MiB, but all maps together may have 128.0 MiB',
-      'the map "config" may have 65,536 keys, but all maps together may have 65,536 keys',
+      'the map "config" may have 1,048,576 keys, but all maps together may have 1,048,576 keys',
     ],
   );
 });

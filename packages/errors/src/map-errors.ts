@@ -27,7 +27,7 @@ export class MapFullError extends PaxakosError {
     super(
       'PAXAKOS_MAP_FULL',
       map === undefined
-        ? `all maps together have reached their limit, by default 65,536 keys and 64 MiB${jobs}: ${remedy}`
+        ? `all maps together have reached their limit, by default 1,048,576 keys and 64 MiB${jobs}: ${remedy}`
         : `the map ${JSON.stringify(map)} has reached a limit of its own: delete some of its keys, or raise it with maps.setLimits({ map }) or "paxakos map limits --map"`,
     );
     if (map !== undefined) this.map = map;

@@ -79,7 +79,7 @@ test('H112: a handler plans, moves and cancels, and a member that catches up rep
 test('H112: an invalid argument becomes a failed job and a warning, and the member goes on', async (t) => {
   const cluster = await Planning.of(['a']);
   const wrong = [[''], ['mail', 7], ['mail', 'x'.repeat(600)], ['mail', 'good', null], ['mail', 'good', never]];
-  const invalid = [{ at: new Date(Number.NaN) }, { at: 5 }, { data: 1n }, { data: 'x'.repeat(20_000) }, { delay: 1 }];
+  const invalid = [{ at: new Date(Number.NaN) }, { at: 5 }, { data: 1n }, { data: 'x'.repeat(2 ** 20) }, { delay: 1 }];
   const outcome = await cluster.act(({ plan, cancel }) => {
     plan('mail', 'good', { data: 1 });
     for (const given of [...wrong, ...invalid.map((each) => ['mail', 'good', each])]) Reflect.apply(plan, null, given);
@@ -217,4 +217,26 @@ test('applyWith: a unit test may leave plan and cancel out, or pass its own', (t
   t.is(apply({ type: 'act', at: 1 }), 1);
   t.is(apply({ type: 'act', at: 2 }, { plan: (...given) => void plans.push(given) }) satisfies number, 2);
   t.deepEqual(plans, [['mail', 'order', { at: 2 }]]);
+});
+
+test('H112: a handler plans a large job from the first entry on, but not beside a member that would refuse it', async (t) => {
+  const data = 'x'.repeat(1_008 * 1_024 - 2);
+  const cluster = new Planning(['a', 'b', 'c']);
+  await cluster.startAll(cluster.member, { ...options, formatVersionMax: 9 });
+  await cluster.act(({ plan }) => plan('mail', 'early', { data }));
+  // Each member replays the early entry with the new limit in its code.
+  for (const id of ['a', 'b', 'c']) {
+    await cluster.stop(id);
+    await cluster.start(id, cluster.member, options);
+    await cluster.clock.pass(3_000);
+  }
+  await cluster.act(({ plan }) => plan('mail', 'late', { data }));
+  for (const id of ['a', 'b', 'c']) {
+    t.deepEqual(await cluster.keys('mail', id), ['late']);
+    t.is((await cluster.keys('paxakos/invalid', id)).length, 1);
+  }
+
+  const fresh = await Planning.of(['a']);
+  await fresh.act(({ plan }) => plan('mail', 'first', { data }));
+  t.is((await fresh.clock.run(fresh.schedules().job('mail', 'first')))?.data, data);
 });

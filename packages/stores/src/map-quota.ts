@@ -4,7 +4,7 @@ import type { StoreLog } from './store-log.ts';
 import { codeOf, type Item, type StoreMap } from './store-map.ts';
 
 /** The default limits of a store's map: a quarter of a new cluster's quota, so that three stores leave a quarter to the application. */
-const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
+const limits = { keysMax: 262_144, bytesMax: 16 * 2 ** 20 };
 /** The store sets the default limits of its map again after this many milliseconds, because a restore from a backup can remove them. */
 const checkMs = 60_000;
 /**
@@ -70,9 +70,8 @@ export class MapQuota {
 
   #limitIfDue(signal: AbortSignal): Promise<void> {
     if (this.#limiting !== undefined && performance.now() - this.#limitedAt < checkMs) return this.#limiting;
-    const evicts = this.#eviction !== undefined;
     this.#limitedAt = performance.now();
-    this.#limiting = this.#map.setDefaultLimits({ ...limits, evicts }, { signal }).catch((error: Error) => {
+    this.#limiting = this.#setLimits(signal).catch((error: Error) => {
       if (!['PAXAKOS_FORBIDDEN', 'PAXAKOS_INVALID'].includes(codeOf(error) as string)) {
         this.#limiting = undefined;
         throw error;
@@ -84,5 +83,12 @@ export class MapQuota {
       this.#hasWarned = true;
     });
     return this.#limiting;
+  }
+
+  async #setLimits(signal: AbortSignal): Promise<void> {
+    // The cluster may allow fewer keys than a new one does, for example during an upgrade.
+    const shared = await this.#map.getSharedLimits({ signal });
+    const keysMax = Math.min(limits.keysMax, Math.floor(shared.keysMax / 4));
+    await this.#map.setDefaultLimits({ ...limits, keysMax, evicts: this.#eviction !== undefined }, { signal });
   }
 }

@@ -18,7 +18,7 @@ test.serial('a store gives its map a limit before its first write, unless the ma
   t.like(
     [await map.getLimits(), await other.getLimits()],
     [
-      { keysMax: 16_384, bytesMax: 2 ** 24 },
+      { keysMax: 262_144, bytesMax: 2 ** 24 },
       { keysMax: 1, bytesMax: 2 ** 26 },
     ],
   );
@@ -64,7 +64,7 @@ test.serial('without a majority, each store fails after its timeoutMs, and works
   );
   network.heal();
   while (!(await keyv.set('k', 1)));
-  t.like(await map.getLimits(), { keysMax: 16_384 });
+  t.like(await map.getLimits(), { keysMax: 262_144 });
 });
 
 test.serial('a limit that the program has removed stays removed, also before the first write', async (t) => {

@@ -13,6 +13,16 @@ function storeOf(map: StoreMap, options = {}) {
   return store;
 }
 
+test.serial('rateLimitStore: 20,000 returning visitors leave room for a new one', async (t) => {
+  const [{ map }] = [await startMaps(t), wallClock(t)];
+  const store = storeOf(map);
+  for (let from = 0; from < 20_000; from += 1_000) {
+    const visitors = Array.from({ length: 1_000 }, (_, at) => `visitor ${from + at}`);
+    for (const _ of [1, 2]) await Promise.all(visitors.map((visitor) => store.increment(visitor)));
+  }
+  t.like(await store.increment('new'), { totalHits: 1 });
+});
+
 test.serial('rateLimitStore: each hit gets its own number and the same resetTime, in each window', async (t) => {
   const [{ map }, clock] = [await startMaps(t), wallClock(t)];
   const stores = [1, 2, 3].map(() => storeOf(map, { prefix: 'shared' }));

@@ -186,7 +186,7 @@ test.serial('map limits shows and raises the limits, and map set keeps a deadlin
   const { sh, node } = await startShell(t);
   await node.maps.m.delete('long');
   t.like(await sh('paxakos map set m k 1 --ttl 1h --keep-ttl'), { code: 0 });
-  t.regex((await sh('paxakos map limits')).out, /keys +\d+ +65,536 +0 %\nbytes +\d+\.\d MiB +64 MiB/);
+  t.regex((await sh('paxakos map limits')).out, /keys +\d+ +1,048,576 +0 %\nbytes +\d+\.\d MiB +64 MiB/);
   await node.schedules.plan('mail', 'a');
   t.regex((await sh('paxakos map limits')).out, /keys of jobs and finished dates +1 +262,144 /);
   t.regex((await sh('paxakos map limits --keys 1,000,000 --bytes 1GiB')).out, /1,000,000.*\n.* 1,024 MiB/);

@@ -3,6 +3,7 @@ import { defineInternalDecoration } from '@paxakos/core/internal';
 import type { ClientServices } from '@paxakos/link';
 import { CheckedAppends } from './checked-appends.ts';
 import { watchHandlerJobs } from './handler-job-watch.ts';
+import { allowLargeHandlerJobs } from './large-handler-jobs.ts';
 import type { MemberVersion } from './member-version.ts';
 import { versionedQueries } from './serve-queries.ts';
 import { newestReads } from './versions/newest-reads.ts';
@@ -25,7 +26,7 @@ export interface VersionLayers {
  * Creates the decorations for the versions of a member definition. `versions` begins with the oldest. Above version 1, the state must come from
  * `versionedFactory`. Applications use `defineMember`.
  */
-export function versionLayers(versions: readonly MemberVersion[], mayCopy = true): VersionLayers {
+export function versionLayers(versions: readonly MemberVersion[], mayCopy = true, hasSchedules = false): VersionLayers {
   let versionSwitch: VersionSwitch | undefined;
   let appends: CheckedAppends | undefined;
   const isVersioned = versions.some(({ version }) => version > 1);
@@ -45,6 +46,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
   const checks = defineInternalDecoration()({
     name: 'entryChecks',
     install(host): object {
+      if (hasSchedules) allowLargeHandlerJobs(host);
       const made = new CheckedAppends(host, versions, versionSwitch);
       appends = made;
       if (isVersioned || hasSchemas)

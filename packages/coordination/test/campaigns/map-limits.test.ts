@@ -8,7 +8,7 @@ import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { ClientCluster, mapUsers, startedCluster } from '../client-cluster.ts';
 
 /** Starts a cluster whose maps `visitors` and `few` have this many keys together. */
-async function clusterWith(keys: number, ids: string[]) {
+async function clusterWith(keys: number, ids: string[], options: object = {}) {
   const factory = coordinated();
   const create = () => {
     const state = factory.create();
@@ -27,7 +27,7 @@ async function clusterWith(keys: number, ids: string[]) {
   };
   const cluster = new ClientCluster(7, ids);
   const state = { ...factory, create };
-  await Promise.all(ids.map((id) => cluster.start(id, { state } as never)));
+  await Promise.all(ids.map((id) => cluster.start(id, { state, ...options } as never)));
   return cluster;
 }
 
@@ -39,6 +39,7 @@ test('limits: at 80 %, a member warns once and names the largest maps, and healt
   const { clock } = cluster;
   const users = [cluster.node('c'), await cluster.connect('w', 'c')];
   const healths = () => clock.run(Promise.all(users.map(async (user) => user.health())));
+  await clock.run(cluster.node('c').maps.setLimits({ keysMax: 65_536 }));
   await clock.pass(2_000);
   t.deepEqual(warningsOf(cluster), []);
   await clock.run(cluster.node('c').maps.stock.set('k', 1));
@@ -56,6 +57,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     const { clock } = cluster;
     const all = await mapsOf(cluster);
     const isFull = async (call: Promise<unknown>) => isPaxakosError(await clock.failure(call), 'PAXAKOS_MAP_FULL');
+    await clock.run(all.setLimits({ keysMax: 65_536 }));
     const library = pluginMap(all, 'paxakos/schedules');
     await clock.run(Promise.all([library.map.set('a', 1), library.transaction((map) => map.set('b', 1))]));
     t.true(await isFull(all.stock.set('k', 1)));
@@ -65,6 +67,21 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     await clock.run(all.stock.set('k', 1));
     t.true(await isFull(all.stock.set('l', 1)));
     t.like(await clock.run(all.getLimits()), { keyCount: 65_537 });
+  });
+
+  test(`limits: the maps of 0.10 grow beyond their former limit for a ${user}, once each member reads the wide one`, async (t) => {
+    const cluster = await clusterWith(65_536, ['c'], { formatVersionMax: 9 });
+    const { clock } = cluster;
+    const old = await mapsOf(cluster);
+    t.like(await clock.failure(old.stock.set('k', 1)), { code: 'PAXAKOS_MAP_FULL' });
+    t.like(await clock.run(old.getLimits()), { keysMax: 65_536 });
+
+    const upgraded = await clusterWith(65_536, ['c']);
+    const all = await mapsOf(upgraded);
+    t.like(await upgraded.clock.run(all.getLimits()), { keysMax: 1_048_576 });
+    await upgraded.clock.run(Promise.all([all.stock.set('k', 1), all.stock.set('k', 2)]));
+    t.like(await upgraded.clock.run(all.stock.get('k')), { value: 2 });
+    t.like(await upgraded.clock.run(all.setLimits({ bytesMax: 2 ** 27 })), { keysMax: 1_048_576, keyCount: 65_537 });
   });
 
   test(`limits: a ${user} refuses a limit that is out of range, and lists only its maps`, async (t) => {
@@ -82,5 +99,5 @@ test('limits: authorize decides whether a client may read or set them', async (t
   const { maps } = await cluster.connect('w');
   t.like(await cluster.clock.failure(maps.setLimits({ keysMax: 100_000 })), { code: 'PAXAKOS_FORBIDDEN' });
   t.like(await cluster.clock.failure(maps.getLimits()), { code: 'PAXAKOS_FORBIDDEN' });
-  t.like(await cluster.clock.run(cluster.node('b').maps.getLimits()), { keysMax: 65_536 });
+  t.like(await cluster.clock.run(cluster.node('b').maps.getLimits()), { keysMax: 1_048_576 });
 });

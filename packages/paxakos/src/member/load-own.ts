@@ -18,6 +18,7 @@ interface OwnOptions {
   readonly schemas: object | undefined;
   readonly codec: Codec | undefined;
   readonly features: Features;
+  readonly hasSchedules: boolean;
 }
 
 /** What a definition and the schemas add to a node. */
@@ -51,7 +52,7 @@ async function withThawTrials(versions: readonly MemberVersion[], codec: Codec):
 /** Builds the state factory and the decorations for a member definition. Without a definition, it imports no further package. */
 export async function loadOwn(
   member: DefinedMember | undefined,
-  { state, schemas, codec = jsonCodec, features }: OwnOptions,
+  { state, schemas, codec = jsonCodec, features, hasSchedules }: OwnOptions,
 ): Promise<OwnParts> {
   if (member === undefined) {
     const entryChecks = schemas === undefined ? [] : [schemasDecoration(schemas as EntrySchemas)];
@@ -62,7 +63,7 @@ export async function loadOwn(
   const whole = { ...member, state, schemas } as MemberParts;
   const versions = await withThawTrials(versionsOf(whole), codec);
   const { below, above, guarded } = typeGate(handledTypesOf(whole));
-  const layers = versionLayers(versions, mayCopyState(member, features));
+  const layers = versionLayers(versions, mayCopyState(member, features), hasSchedules);
   if (member.running !== undefined) member.running.inForce = layers.inForce;
   return {
     state: layers.lowest.length > 0 ? versionedFactory(versions, codec) : state,

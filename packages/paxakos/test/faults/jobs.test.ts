@@ -70,7 +70,12 @@ test.serial('each bad argument is named, and stores nothing', async (t) => {
       'a',
       { at },
     ]),
-    ...[{ when: new Date() }, 1n, () => {}, 'x'.repeat(16_383)].map((data) => [/\.data/, 'mail', 'a', { data }]),
+    ...[{ when: new Date() }, 1n, () => {}, 'x'.repeat(1_008 * 1_024 - 1)].map((data) => [
+      /\.data/,
+      'mail',
+      'a',
+      { data },
+    ]),
     ...[new Date(), null, 5, { delay: 5 }].map((options) => [/plan/, 'mail', 'a', options]),
   ] as unknown as [RegExp, string, string][];
   for (const [message, ...given] of plans) {
@@ -116,10 +121,10 @@ test.serial('the largest job runs, and a schema types its data or fails it', asy
   const validate = (value: unknown) => (typeof value === 'string' ? { value } : { issues: [{ message: 'no text' }] });
   const schema: ValueSchema<string> = { '~standard': { version: 1, validate } };
   await schedules.plan(kind, 'old', { data: 5 });
-  await schedules.plan(kind, key, { data: 'x'.repeat(16_382) });
+  await schedules.plan(kind, key, { data: 'x'.repeat(1_008 * 1_024 - 2) });
   const runs: unknown[] = [];
   void schedules.handle(kind, (run) => runs.push(run.key, run.data.length), { schema, concurrency: 1 });
   await until('the job has run', () => runs.length > 0);
-  t.deepEqual(runs, [key, 16_382]);
+  t.deepEqual(runs, [key, 1_008 * 1_024 - 2]);
   t.regex(String((await schedules.job(kind, 'old'))?.error), /no text/);
 });

@@ -10,13 +10,14 @@ import {
 import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
+import { answerOf } from './answer-size.ts';
 import type { GroupedJob } from './job-group.ts';
 import type { JobQueue } from './job-queue.ts';
 import { recordIn, type StoredJob } from './job-record.ts';
 import type { QueuedJob } from './queued-job.ts';
 import { finishingSuffix } from './run-hold.ts';
 
-/** A member's answer to one query has at most this many jobs, which take up to about 1 MiB. */
+/** A member's answer to one query has at most this many jobs. */
 export const answerJobsMax = 64;
 /** After a member has offered a job, it does not offer that job again for this many milliseconds. */
 export const offerMs = 1_000;
@@ -79,6 +80,8 @@ export interface JobRange {
   readonly group?: string;
   readonly after: string;
   readonly count: number;
+  /** True if the page may end early because of its size. A caller of release 0.10 would take a short page for the last one. */
+  readonly mayBeShort?: boolean;
 }
 
 /** A run that is still in progress, although its job was cancelled, or replaced by a caller other than its own handler. */
@@ -135,11 +138,14 @@ export class JobView {
   /** Returns the due jobs for a worker, and marks them as offered. */
   offer(request: FetchRequest): FetchResponse {
     const response = this.#responseFor(request);
-    for (const job of response.offers) job.offeredAt = this.#time.monotonic;
-    const last = response.offers.at(-1);
+    const offers = answerOf(this.#allStored(request.kind, response.offers));
+    const offered = response.offers.slice(0, offers.length);
+    for (const job of offered) job.offeredAt = this.#time.monotonic;
+    const last = offered.at(-1);
     if (last !== undefined) (this.#queues.get(request.kind) as JobQueue).areGroupsNext = last.position === undefined;
-    const offers = response.offers.map((job) => this.#stored(request.kind, job));
-    return { ...response, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
+    // If due jobs are left over, the worker asks again at once.
+    const nextAt = offers.length < response.offers.length ? request.now : response.nextAt;
+    return { ...response, nextAt, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
   }
 
   /** Returns true if the worker should fetch jobs again now. `known` has the worker's request, and what the last answer told it about the next poll. */
@@ -192,10 +198,15 @@ export class JobView {
 
   page(range: JobRange): readonly StoredJob[] {
     const { kind, state, count } = range;
-    const page: StoredJob[] = [];
+    const page: QueuedJob[] = [];
     for (const job of this.#candidatesFor(range))
-      if ((state === null || this.#stateOf(kind, job) === state) && page.push(this.#stored(kind, job)) >= count) break;
-    return page;
+      if ((state === null || this.#stateOf(kind, job) === state) && page.push(job) >= count) break;
+    const stored = this.#allStored(kind, page);
+    return range.mayBeShort ? answerOf(stored) : [...stored];
+  }
+
+  *#allStored(kind: string, jobs: readonly QueuedJob[]): IterableIterator<StoredJob> {
+    for (const job of jobs) yield this.#stored(kind, job);
   }
 
   *#candidatesFor({ kind, state, group, after }: JobRange): IterableIterator<QueuedJob> {

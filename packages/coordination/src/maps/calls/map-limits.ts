@@ -2,7 +2,7 @@ import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts'
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
-import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-quotas.ts';
+import { isLibraryMap, lowestLimits, type MapLimits, type MapUsage } from '../../state/table/map-quotas.ts';
 import { isNote, noteOf, unlimited } from '../../state/table/own-limits.ts';
 import type { CallParts } from './call-parts.ts';
 import type { DefaultLimits } from './cluster-map.ts';
@@ -170,7 +170,7 @@ function checkedLimits(limits: Partial<MapLimits> & { readonly map?: string }): 
   const checked = (name: keyof MapLimits): number => {
     if (limits[name] === undefined) return 0;
     if (isOwn && limits[name] === Number.POSITIVE_INFINITY) return unlimited;
-    return checkedInteger(`setLimits.${name}`, limits[name], isOwn ? 1 : defaultLimits[name], highestLimits[name]);
+    return checkedInteger(`setLimits.${name}`, limits[name], isOwn ? 1 : lowestLimits[name], highestLimits[name]);
   };
   return { keysMax: checked('keysMax'), bytesMax: checked('bytesMax'), ...(isOwn && { map }) };
 }

@@ -6,8 +6,8 @@ import {
   type RoundNum,
 } from '@paxakos/core/contracts';
 import { storesGroupedJob } from '../entries/grouped-job.ts';
-import { jobsVersion, kindsVersion, type MapOperation } from '../entries/map-entry.ts';
-import { failedPlan, type JobPlanner, jobPlanner } from '../jobs/job-plans.ts';
+import { jobsVersion, kindsVersion, type MapOperation, wideLimitsVersion } from '../entries/map-entry.ts';
+import { dataBytesMax, failedPlan, type JobPlanner, jobPlanner } from '../jobs/job-plans.ts';
 import type { MapTable } from '../table/map-table.ts';
 import type { OwnState } from './own-state.ts';
 
@@ -22,6 +22,9 @@ export interface HandlerContext<Change = unknown> extends ApplyContext<Change>, 
  * or data.
  */
 export const invalidKind = 'paxakos/invalid';
+
+/** The limit of a job's data below format 10. Stored entries must keep their effect, and a member of 0.10 must store the same jobs. */
+const narrowDataBytesMax = 16 * 1024;
 
 type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];
 
@@ -40,7 +43,6 @@ export class HandlerJobs {
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
   readonly #maps: MapTable;
-  readonly #planner = jobPlanner((operation) => this.#operations.push(operation));
   #operations: MapOperation[] = [];
   #isApplying = false;
   /** The node's last `ApplyContext`, and its copy with `plan` and `cancel`. A node passes the same object with each entry, so the copy is reused. */
@@ -80,7 +82,9 @@ export class HandlerJobs {
       throw new InvalidError(name, undefined, 'call it before the handler returns', 'was called after its entry');
     this.calls.push(call);
     try {
-      this.#planner[name](kind, key, options);
+      const bytesMax = this.#maps.format < wideLimitsVersion ? narrowDataBytesMax : dataBytesMax;
+      const planner = jobPlanner((operation) => this.#operations.push(operation), undefined, bytesMax);
+      planner[name](kind, key, options);
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       // Store a fixed text and not the error's message, which depends on the release. All members must store the same bytes.

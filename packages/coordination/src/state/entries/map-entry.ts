@@ -90,6 +90,8 @@ export const kindsVersion = 9;
 export const floorVersion = 9;
 /** Version 10 adds the cluster's time to batches and ticks, and the cursor of a `PrefixDeletion`. Only members that all read it write it. */
 export const datesVersion = 10;
+/** Version 10 also has wider limits: more keys by default, and more data in the job of a handler. */
+export const wideLimitsVersion = 10;
 /** The highest version of the format `maps`. */
 export const mapsVersion = 10;
 

@@ -3,6 +3,7 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
+import { valueBytesMax } from '../entries/is-transaction.ts';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
 import { recipeCodec } from '../entries/recipe-codec.ts';
 import { refusalOfDate } from './date-doubts.ts';
@@ -14,7 +15,7 @@ export interface PlanOptions<Data = unknown> {
    * @defaultValue at once
    */
   readonly at?: Date | undefined;
-  /** The job receives a copy. It must be plain JSON of at most 16 KiB. */
+  /** The job receives a copy. It must be plain JSON of at most 1,008 KiB. */
   readonly data?: Data;
   /**
    * The jobs of a kind with the same group run one at a time, in the order of their commits. A job that waits for its retry, or has failed
@@ -63,7 +64,8 @@ export interface JobPlan {
   readonly error?: string | undefined;
 }
 
-const dataBytesMax = 16 * 1024;
+/** A job is a value of a map. The rest of that value is left for its group, and for what a run adds, such as an error. */
+export const dataBytesMax: number = valueBytesMax - 16 * 1024;
 const dateMsMax = 221_845_392_000_000;
 
 export const isJobKind = (kind: unknown): kind is string =>
@@ -104,13 +106,17 @@ export interface PlanRules {
 }
 
 /** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change of the map of jobs to `write`. */
-export function jobPlanner(write: (operation: MapOperation) => void, origin?: PlanOrigin): JobPlanner {
+export function jobPlanner(
+  write: (operation: MapOperation) => void,
+  origin?: PlanOrigin,
+  bytesMax: number = dataBytesMax,
+): JobPlanner {
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
       const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
       const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
-      write(operationOf(id, withData(plan, data)));
+      write(operationOf(id, withData(plan, data, bytesMax)));
     },
     cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
   };
@@ -154,10 +160,12 @@ export function checkedPlan(
 }
 
 /** Completes the result of `checkedPlan`. Throws an `InvalidError` if the data is no plain JSON, or too large. */
-export function withData(plan: JobPlan, data: unknown): JobPlan {
+export function withData(plan: JobPlan, data: unknown, bytesMax: number = dataBytesMax): JobPlan {
   // Encode `data` inside an object, so that an error of the codec names the option `data`.
-  if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
-    throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
+  if (data !== undefined && !encodeWithin(recipeCodec, { data }, bytesMax + '{"data":}'.length)) {
+    const remedy = `pass up to ${bytesMax / 1024} KiB, or store the data elsewhere and pass a reference`;
+    throw new InvalidError('plan.data', undefined, remedy, 'is too large');
+  }
   return Object.assign(plan, { data });
 }
 

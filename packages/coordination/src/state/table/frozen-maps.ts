@@ -37,6 +37,8 @@ export interface FrozenMaps {
   readonly kinds?: FrozenKinds;
   /** Exists from format 10 on. */
   readonly epochMs?: number;
+  /** From format 10 on: true while the application's maps have the default number of keys, and not that of `limits`. */
+  readonly hasWideKeys?: boolean;
 }
 
 export const emptyMaps: FrozenMaps = { format: 1, version: 0, items: [], history: [] };

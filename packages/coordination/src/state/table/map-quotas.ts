@@ -25,8 +25,14 @@ export interface MapUsage extends RoomUsage {
   readonly maps?: Readonly<Record<string, RoomUsage>>;
 }
 
-/** The limits with which a new cluster starts. They are also the lowest that `setLimits` accepts for all maps together. */
-export const defaultLimits: MapLimits = { keysMax: 65_536, bytesMax: 64 * 1024 * 1024 };
+/** The lowest limits that `setLimits` accepts for all maps together. Below format 10, they are also the default. */
+export const lowestLimits: MapLimits = { keysMax: 65_536, bytesMax: 64 * 1024 * 1024 };
+
+/**
+ * The default number of the application's keys from format 10 on. Keys of 64 bytes, which are small ones, reach it together with the limit of bytes.
+ * It does not apply to jobs and schedules, because each of those also takes room in the heap.
+ */
+const wideKeysMax = 1_048_576;
 
 /** The limits of jobs, unless those of the maps are higher. */
 const jobLimits: MapLimits = { keysMax: 262_144, bytesMax: 256 * 1024 * 1024 };
@@ -59,13 +65,15 @@ export interface Growth extends MapSize {
 }
 
 /**
- * Tracks the size of the maps, and decides whether a change fits their quotas. At first, all maps share one quota with the default limits. From
+ * Tracks the size of the maps, and decides whether a change fits their quotas. At first, all maps share one quota with the lowest limits. From
  * format 4 on, the application's maps and the library's maps each have a quota. Format 6 adds a third one, for jobs and finished dates.
  */
 export class MapQuotas {
   /** Exists from the first entry of format 4 on. */
   limits: MapLimits | undefined;
   hasJobQuota: boolean;
+  /** True from format 10 on, until the application sets a number of keys. */
+  hasWideKeys = false;
   readonly #sizes: Readonly<Record<QuotaName, MapSize>> = {
     application: { keys: 0, bytes: 0 },
     library: { keys: 0, bytes: 0 },
@@ -82,6 +90,12 @@ export class MapQuotas {
     return quotaNames.filter((name) => this.countedIn(name) === name);
   }
 
+  /** The keys of all quotas together. */
+  get keyCount(): number {
+    const { application, library, jobs } = this.#sizes;
+    return application.keys + library.keys + jobs.keys;
+  }
+
   get usage(): MapUsage {
     const [schedules, jobs] = [this.#usageOf('library'), this.#usageOf('jobs')];
     return {
@@ -89,6 +103,20 @@ export class MapQuotas {
       ...(schedules.keyCount > 0 && { schedules }),
       ...(jobs.keyCount > 0 && { jobs }),
     };
+  }
+
+  /** The usage under the limits that the table gets when it enters format 10. */
+  get widenedUsage(): MapUsage {
+    return this.#hasLowestKeys ? { ...this.usage, keysMax: wideKeysMax } : this.usage;
+  }
+
+  /** Call it when the table enters format 10. A number of keys that the application has raised stays. */
+  widen(): void {
+    this.hasWideKeys = this.#hasLowestKeys;
+  }
+
+  get #hasLowestKeys(): boolean {
+    return (this.limits ?? lowestLimits).keysMax === lowestLimits.keysMax;
   }
 
   get isFullOfJobs(): boolean {
@@ -122,9 +150,10 @@ export class MapQuotas {
 
   /** A quick, conservative test. Returns true if this growth fits, whichever quota it counts against. */
   surelyFits(keys: number, bytes: number): boolean {
-    const { keysMax, bytesMax } = this.limits ?? defaultLimits;
+    const { keysMax, bytesMax } = this.limits ?? lowestLimits;
     const { application, library, jobs } = this.#sizes;
-    const keysLeft = keysMax - application.keys - library.keys - keys;
+    const ownKeysLeft = this.hasWideKeys ? wideKeysMax - application.keys : keysMax - application.keys - library.keys;
+    const keysLeft = Math.min(ownKeysLeft, keysMax - library.keys) - keys;
     const bytesLeft = bytesMax - application.bytes - library.bytes - bytes;
     if (jobs.keys <= keysLeft && jobs.bytes <= bytesLeft) return true;
     const fitsJobs = jobs.keys + keys <= jobLimits.keysMax && jobs.bytes + bytes <= jobLimits.bytesMax;
@@ -137,13 +166,13 @@ export class MapQuotas {
   }
 
   #usageOf(quota: QuotaName): RoomUsage {
-    const { keysMax, bytesMax } = this.limits ?? defaultLimits;
-    const least = quota === 'jobs' ? jobLimits : defaultLimits;
+    const { keysMax, bytesMax } = this.limits ?? lowestLimits;
+    const least = quota === 'jobs' ? jobLimits : lowestLimits;
     const { keys, bytes } = sumOf(
       quotaNames.filter((name) => this.countedIn(name) === quota).map((name) => this.#sizes[name]),
     );
     return {
-      keysMax: Math.max(keysMax, least.keysMax),
+      keysMax: quota === 'application' && this.hasWideKeys ? wideKeysMax : Math.max(keysMax, least.keysMax),
       bytesMax: Math.max(bytesMax, least.bytesMax),
       keyCount: keys,
       bytes,

@@ -38,6 +38,7 @@ import {
   schedulesMap,
   stepVersion,
   type TickEntry,
+  wideLimitsVersion,
 } from '../entries/map-entry.ts';
 import { ForgottenKeys } from '../items/forgotten-keys.ts';
 import { KeyLifetimes } from '../items/key-lifetimes.ts';
@@ -50,7 +51,7 @@ import { JobRuns } from '../jobs/job-runs.ts';
 import { applyChain } from './call-chain.ts';
 import { checkFormat, emptyMaps, type FrozenMaps, type VersionGap } from './frozen-maps.ts';
 import { listedItemsOf, restoreListedItems } from './listed-items.ts';
-import { defaultLimits, type Growth, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
+import { type Growth, lowestLimits, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
 import { OwnLimits } from './own-limits.ts';
 import { isRangeAsRead } from './range-condition.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
@@ -114,6 +115,7 @@ export class MapTable {
     this.ownLimits = new OwnLimits((map) => this.#maps.get(map), frozen.ownLimits);
     this.lifetimes = new KeyLifetimes(elapsedMs, frozen.epochMs);
     this.room = new MapQuotas(frozen.limits, frozen.format >= jobsVersion);
+    this.room.hasWideKeys = frozen.hasWideKeys === true;
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     restoreListedItems(frozen, (map) => this.#itemsOf(map));
     for (const [map, { size, bytes }] of this.#maps)
@@ -161,7 +163,15 @@ export class MapTable {
   }
 
   get usage(): MapUsage {
-    const { usage } = this.room;
+    return this.#withOwnLimits(this.room.usage);
+  }
+
+  /** The usage under the limits that the table gets when it enters format 10. */
+  get widenedUsage(): MapUsage {
+    return this.#withOwnLimits(this.room.widenedUsage);
+  }
+
+  #withOwnLimits(usage: MapUsage): MapUsage {
     const maps = this.ownLimits.usageWithin(usage);
     return maps === undefined ? usage : { ...usage, maps };
   }
@@ -272,6 +282,7 @@ export class MapTable {
       ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
       ...(this.kinds && { kinds: this.kinds.freeze() }),
       ...(epochMs !== undefined && { epochMs }),
+      ...(this.room.hasWideKeys && { hasWideKeys: true }),
     };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
@@ -319,7 +330,7 @@ export class MapTable {
     this.#upgrade();
     if (version >= stepVersion) this.#queue ??= this.#createQueue();
     if (version >= limitsVersion && this.room.limits === undefined) {
-      this.room.limits = defaultLimits;
+      this.room.limits = lowestLimits;
       // Until format 4, the division of keys into pages depended on when this node last restored a snapshot. From now on, all members must divide
       // them alike.
       for (const items of this.#maps.values()) items.repack();
@@ -328,6 +339,10 @@ export class MapTable {
     if (version >= jobsVersion) this.room.hasJobQuota = true;
     if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
     if (version >= kindsVersion) this.kinds ??= new JobKinds();
+    if (version >= wideLimitsVersion && !this.#hasDates) {
+      this.room.widen();
+      this.ownLimits.widen(this.room.usage);
+    }
     if (version >= datesVersion) this.#hasDates = true;
   }
 
@@ -422,10 +437,11 @@ export class MapTable {
   #setLimits(change: LimitsChange): CallOutcome {
     if (change.map !== undefined)
       return this.ownLimits.set(change.map, change) ? { type: 'committed', version: this.#version } : { type: 'full' };
-    const { limits = defaultLimits } = this.room;
+    const { limits = lowestLimits } = this.room;
     const [keysMax, bytesMax] = [change.keysMax || limits.keysMax, change.bytesMax || limits.bytesMax];
-    if (keysMax < defaultLimits.keysMax || bytesMax < defaultLimits.bytesMax) return { type: 'void' };
+    if (keysMax < lowestLimits.keysMax || bytesMax < lowestLimits.bytesMax) return { type: 'void' };
     this.room.limits = { keysMax, bytesMax };
+    if (change.keysMax > 0) this.room.hasWideKeys = false;
     return { type: 'committed', version: this.#version };
   }
 

@@ -9,7 +9,7 @@ import { impatience, isWithoutEffect, outcomeOf, repeat } from './steps.ts';
 class MapLimits implements WorkloadRun {
   /** Each call sets a limit that no other one sets. These are the limits that may take effect, and those that have, in their order. */
   readonly #open = new Set<number>();
-  readonly #applied = [65_536];
+  readonly #applied = [65_536, 1_048_576];
   #last = 65_536;
 
   run(participant: Participant): Promise<void> {
