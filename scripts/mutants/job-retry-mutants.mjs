@@ -64,7 +64,7 @@ export const jobRetryMutants = [
   ),
   ...mutantsOf(
     'packages/schedules/src/jobs/job-calls.ts',
-    [['H149 a change ignores the version of its job', 'options.if === job?.version', 'true', 'planned anew']],
+    [['H133 a change ignores the version of its job', 'options.if === job?.version', 'true', 'planned anew']],
     ['schedules', 'campaigns/job-operations'],
   ),
   ...mutantsOf(

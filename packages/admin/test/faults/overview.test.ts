@@ -74,7 +74,7 @@ test('overview: lists an idle kind while any member has a worker for it', async 
   await answerWith(node, '/api/overview', (overview) => overview.jobs?.kinds.length === 0);
 });
 
-test('H149 jobs: a prefix selects jobs, and a cancellation spares those that the operator has not seen', async (t) => {
+test('H133 jobs: a prefix selects jobs, and a cancellation spares those that the operator has not seen', async (t) => {
   const node = await startAlone(t);
   void node.schedules.handle('mail', fail);
   const failed = (count: number) => answerWith(node, '/api/jobs', ({ kinds }) => kinds[0].failed === count);

@@ -177,7 +177,7 @@ test('members without schedules refuse new jobs, and tell of the stored ones', a
   t.like(await cluster.clock.failure(cluster.handle('x')), { code: 'PAXAKOS_INVALID' });
 });
 
-test('H149 cancel, retry and runNow with a version spare a job that was planned anew', async (t) => {
+test('H133 cancel, retry and runNow with a version spare a job that was planned anew', async (t) => {
   const cluster = await jobCluster('clients');
   const { api, clock } = cluster;
   void cluster.handle('x', { job: () => Promise.reject(new Error('no paper')) });
