@@ -155,4 +155,9 @@ export const scheduleMutants = [
       "[last, ...historyOf(record).map((past) => ({ ...past, outcome: 'succeeded' }))]",
     ],
   ),
+  ...of('runs/process-line', 'crowded-schedules', [
+    'H134 each process joins the line at once',
+    'clock.now() + random() * msMax',
+    'clock.now() + 0 * random() * msMax',
+  ]),
 ];

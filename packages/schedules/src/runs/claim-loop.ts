@@ -20,7 +20,7 @@ import {
 import { overdueAtOf } from '../reports/schedule-status.ts';
 import type { TimeReport } from './cluster-clock.ts';
 import type { JobCall } from './job-call.ts';
-import { joined, rankOf, rejoined } from './process-line.ts';
+import { LineJoiner, rankOf } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
 import { abortable } from './waiting.ts';
@@ -90,10 +90,7 @@ export class ClaimLoop extends WorkLoop {
   #spans: readonly Span[] = [];
   /** Aborts the wait for a lock. */
   #lockWait: AbortController | undefined;
-  /** A random number from 0 to 1. It decides this process's position in the record's `line`, the order in which processes try to claim a run. */
-  readonly #fraction: number;
-  /** True while this process should add itself to the record's `line`, the order in which processes try to claim. A full quota makes it false. */
-  #joins = true;
+  readonly #joiner: LineJoiner;
   /**
    * While the record has the expression of another process: the time on this process's clock at which the loop
    * overwrites it with its own expression.
@@ -106,7 +103,7 @@ export class ClaimLoop extends WorkLoop {
     this.#parts = parts;
     this.#schedule = schedule;
     this.hasDate = dateOf(schedule.timetable) !== undefined;
-    this.#fraction = parts.random();
+    this.#joiner = new LineJoiner(parts);
     this.#runs = new RunSupervisor(parts, schedule, async (error) =>
       error === undefined ? this.wake() : this.onError(error),
     );
@@ -152,11 +149,6 @@ export class ClaimLoop extends WorkLoop {
     if (refusal !== undefined && this.isNew && !this.isEnding) this.#parts.reports.tolerated(this.#schedule, refusal);
     this.#onRegistered?.();
     this.#onRegistered = undefined;
-  }
-
-  override async onError(error: unknown): Promise<void> {
-    if (this.#joins && isPaxakosError(error, 'PAXAKOS_MAP_FULL')) this.#joins = false;
-    else await super.onError(error);
   }
 
   protected async step(): Promise<number> {
@@ -224,6 +216,7 @@ export class ClaimLoop extends WorkLoop {
       this.#seen = stored;
       this.#spans = stored.record?.spans ?? this.#spans;
       this.#noteExpression(stored.record);
+      this.#joiner.follow(stored.record);
       this.#onChange();
     };
     this.#parts.store.follow(this.#schedule.name, this.ending, onChange).catch(async (error: unknown) => {
@@ -266,21 +259,20 @@ export class ClaimLoop extends WorkLoop {
 
   #updated(stored: ScheduleRecord, time: TimeReport): ScheduleRecord {
     if (hasEnded(stored)) return stored;
-    const { clock, id, scheduleCount } = this.#parts;
+    const { clock, scheduleCount } = this.#parts;
     const schedule = this.#scheduleIn(stored);
-    const isNew = this.isNew;
     let record = adapted(stored, schedule, time);
-    if (isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
+    if (this.isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
     else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
       record = following(record, schedule.timetable, time);
-    if (this.#joins) record = isNew ? joined(record, id, this.#fraction) : rejoined(record, id);
+    record = this.#joiner.appliedTo(record);
     return record.rollCall === undefined ? record : { ...record, rollCall: undefined };
   }
 
   #idle(record: ScheduleRecord, time: TimeReport): number {
     const times = [
       nextTickOf(record, this.#scheduleIn(record).timetable, time) - time.reached,
-      Math.max(1, this.#assertsAt - this.#parts.clock.now()),
+      Math.max(1, Math.min(this.#assertsAt, this.#joiner.joinsAt) - this.#parts.clock.now()),
       ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
     ];
     // Ignore times that have passed. A tick that is due, but could not start, waits for the end of a run, and that end wakes the loop.
@@ -371,7 +363,9 @@ export class ClaimLoop extends WorkLoop {
       // Add the time that has passed since `time` was read. Otherwise, a slow transaction would find that other processes have moved the record past
       // that time, and would conclude that the clocks have stepped back.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
-      return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };
+      const offer = this.#offerOf({ ...stored, record }, { ...time, ceiling });
+      this.#joiner.noteAttempt();
+      return choose(offer) ?? { record };
     };
     const { before, record } = await write(this.#schedule.name, change);
     this.#noteRegistered();
