@@ -138,4 +138,11 @@ export const jobMutants = [
     ],
     ['core', 'node/short-lives'],
   ),
+  ...of(
+    'schedules/src/jobs/job-dispatcher',
+    'idle-workers',
+    ['H135 a job wakes all workers', 'offers.length + this.#spareCount', 'this.#available.size'],
+    ['H135 dead workers are tried one after the other', '2 * this.#spareCount', 'this.#spareCount'],
+    ['H135 a job waits for the dead worker that knew its date', 'nextAt - now + hedgeMs', '3_600_000'],
+  ),
 ];

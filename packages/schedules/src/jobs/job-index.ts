@@ -1,11 +1,12 @@
 import type { MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/internal/jobs';
-import { pause } from '@paxakos/core/plugin-kit';
+import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';
 import type { CorrectedClock } from '../reports/corrected-clock.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
+import { JobDispatcher } from './job-dispatcher.ts';
 import { JobQueue } from './job-queue.ts';
 import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
@@ -39,8 +40,10 @@ export class JobIndex {
   readonly #problems: JobProblems;
   readonly #queues = new Map<string, JobQueue>();
   #kinds = new SortedKeys();
-  /** The open queries of workers and listings, by the kind of job that they ask about. A change of that kind wakes them. */
-  readonly #waits = new Map<string, Set<QueryWait>>();
+  /** The open queries of workers and listings. */
+  readonly #waits = new Set<QueryWait>();
+  /** The dispatchers of the kinds whose workers ask this member. */
+  readonly #dispatchers = new Map<string, JobDispatcher>();
   /**
    * The running jobs that were deleted: the `plan` number of each, by job id. With it, a worker still learns that its job was cancelled if a new job
    * has taken the same key since (H120).
@@ -63,6 +66,9 @@ export class JobIndex {
     problems.addToHealth(() => this.#catchUp());
     this.#context = context;
     this.#time = time;
+    whenAborted(context.host.signal, () => {
+      for (const dispatcher of this.#dispatchers.values()) dispatcher.stop();
+    });
   }
 
   /**
@@ -115,11 +121,25 @@ export class JobIndex {
     }
   }
 
-  /** Registers a waiting query, so that it is woken after each change to a job of `kind`, and when the index has finished loading. */
-  wakes(kind: string, wait: QueryWait): void {
-    const waits = this.#waits.get(kind) ?? new Set();
-    this.#waits.set(kind, waits.add(wait));
-    wait.onEnd(() => waits.delete(wait) && waits.size === 0 && this.#waits.delete(kind));
+  /** Registers a query, so that it is woken when the index has finished loading, and when the quota for jobs has become nearly full. */
+  wakes(wait: QueryWait): void {
+    this.#waits.add(wait);
+    wait.onEnd(() => this.#waits.delete(wait));
+  }
+
+  dispatcherOf(kind: string): JobDispatcher {
+    const known = this.#dispatchers.get(kind);
+    if (known !== undefined) return known;
+    const { clock, host } = this.#context;
+    const dispatcher = new JobDispatcher(kind, {
+      clock,
+      signal: host.signal,
+      clusterNow: () => this.#time.reached(),
+      read: (fn) => this.read(fn, undefined),
+      onUnused: () => this.#dispatchers.delete(kind),
+    });
+    this.#dispatchers.set(kind, dispatcher);
+    return dispatcher;
   }
 
   /**
@@ -157,7 +177,7 @@ export class JobIndex {
 
   #catchUp(): void {
     if (this.#pending.length === 0) return;
-    for (const change of this.#pending.splice(0)) this.#wake(this.#note(change));
+    for (const change of this.#pending.splice(0)) this.#note(change);
     const wasNearLimit = this.#wasNearLimit;
     this.#wasNearLimit = this.#isNearLimit;
     // The quota for jobs has become nearly full. Wake the workers of all kinds, because their running jobs must now store shortened errors too.
@@ -193,17 +213,13 @@ export class JobIndex {
   }
 
   #wakeAll(): void {
-    for (const kind of this.#waits.keys()) this.#wake(kind);
+    for (const wait of this.#waits) wait.wake();
   }
 
-  #wake(kind: string): void {
-    for (const wait of this.#waits.get(kind) ?? []) wait.wake();
-  }
-
-  /** Updates the index for one changed key. Returns the kind of the job. */
-  #note(change: StoredKey): string {
+  /** Updates the index for one changed key. */
+  #note(change: StoredKey): void {
     const end = change.key.indexOf('\n');
-    if (end < 0) return '';
+    if (end < 0) return;
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
     const queue = this.#queues.get(kind) ?? this.#open(kind);
     const before = queue.byKey.get(key);
@@ -219,7 +235,7 @@ export class JobIndex {
     const after = queue.byKey.get(key);
     this.#longErrorBytes += (after?.longErrorBytes ?? 0) - (before?.longErrorBytes ?? 0);
     this.#problems.note(kind, queue, before, after);
-    return kind;
+    this.#dispatchers.get(kind)?.onChange(key);
   }
 
   #noteDeleted(id: string, { plan }: QueuedJob): void {

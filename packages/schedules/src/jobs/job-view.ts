@@ -21,6 +21,8 @@ import { finishingSuffix } from './run-hold.ts';
 export const answerJobsMax = 64;
 /** After a member has offered a job, it does not offer that job again for this many milliseconds. */
 export const offerMs = 1_000;
+/** While a worker holds a due job, the job is checked at this interval in case that worker dies, in milliseconds. */
+export const sharedMs = 500;
 const kindsMax = 1_000;
 const noKinds: ReadonlySet<string> = new Set();
 const withoutJobs = {
@@ -48,14 +50,17 @@ export interface FetchRequest {
   readonly own: readonly (readonly [key: string, plan: number])[];
   /** True if the worker wants no more jobs that are suspected of crashes. */
   readonly skipsSuspects?: boolean;
+  /** The id of the worker's process. A worker of release 0.10 sends none. */
+  readonly worker?: string | undefined;
   /** Only a member of release 0.10 reads it. Without it, such a member offers no job that has a group. */
   readonly takesGroups: true;
 }
 
 /** Tells a worker when to ask again. */
 export interface NextPoll {
+  /** The date of the next job. It is `null` if there is none, or if another worker waits for that date. */
   readonly nextAt: number | null;
-  /** True if another worker holds a due job. That worker may die, so this one must poll. */
+  /** True if another worker holds a due job, and this one must poll in case that worker dies. That is so if the worker or its member has release 0.10. */
   readonly isShared: boolean;
   /** True if the quota for jobs is nearly full, so that failed runs must store shortened errors. */
   readonly isNearLimit: boolean;
@@ -72,7 +77,7 @@ export interface FetchResponse extends NextPoll {
   readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
 }
 
-type DueJobs = Pick<FetchResponse, 'changed' | 'isShared' | 'nextAt'> & { readonly offers: readonly QueuedJob[] };
+type DueJobs = Pick<FetchResponse, 'isShared' | 'nextAt'> & { readonly offers: readonly QueuedJob[] };
 
 export interface JobRange {
   readonly kind: string;
@@ -137,7 +142,7 @@ export class JobView {
 
   /** Returns the due jobs for a worker, and marks them as offered. */
   offer(request: FetchRequest): FetchResponse {
-    const response = this.#responseFor(request);
+    const response = this.dueJobs(request);
     const offers = answerOf(this.#allStored(request.kind, response.offers));
     const offered = response.offers.slice(0, offers.length);
     for (const job of offered) job.offeredAt = this.#time.monotonic;
@@ -145,25 +150,29 @@ export class JobView {
     if (last !== undefined) (this.#queues.get(request.kind) as JobQueue).areGroupsNext = last.position === undefined;
     // If due jobs are left over, the worker asks again at once.
     const nextAt = offers.length < response.offers.length ? request.now : response.nextAt;
-    return { ...response, nextAt, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
+    const changed = this.#changesOf(request);
+    return { ...response, nextAt, changed, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
   }
 
-  /** Returns true if the worker should fetch jobs again now. `known` has the worker's request, and what the last answer told it about the next poll. */
+  /** Returns true if something has happened that concerns the running jobs of a worker. `known` has its request, and a part of the last answer. */
   hasNews(known: FetchRequest & NextPoll): boolean {
     if (this.#isNearLimit && !known.isNearLimit && known.own.length > 0) return true;
-    const { offers, changed, nextAt, isShared } = this.#responseFor(known);
-    const isSooner = nextAt !== null && (known.nextAt === null || nextAt < known.nextAt);
-    return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
+    return this.#changesOf(known).length > 0;
   }
 
-  #responseFor({ kind, now, count, own, skipsSuspects }: FetchRequest): DueJobs {
+  #changesOf({ kind, own }: FetchRequest): FetchResponse['changed'] {
     const queue = this.#queues.get(kind);
-    const changed = own.flatMap(([key, seen]) => {
+    return own.flatMap(([key, seen]) => {
       const { plan = 0, by = 0 } = queue?.byKey.get(key) ?? {};
       if (plan === seen) return [];
       return [this.#deleted.get(`${kind}\n${key}`) === seen ? ([key, 0, 0] as const) : ([key, plan, by] as const)];
     });
-    if (queue === undefined || this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
+  }
+
+  /** Returns the jobs that a worker with this request would get, without marking them as offered. */
+  dueJobs({ kind, now, count, own, skipsSuspects }: Omit<FetchRequest, 'takesGroups'>): DueJobs {
+    const queue = this.#queues.get(kind);
+    if (queue === undefined || this.#paused.has(kind)) return { offers: [], isShared: false, nextAt: null };
     const running = new Map(own);
     const offers: QueuedJob[] = [];
     let isShared = false;
@@ -183,7 +192,7 @@ export class JobView {
         sources.reverse();
       }
     }
-    return { offers, changed, isShared, nextAt: Number.isFinite(nextAt) ? nextAt : null };
+    return { offers, isShared, nextAt: Number.isFinite(nextAt) ? nextAt : null };
   }
 
   get(kind: string, key: string): StoredJob | null {

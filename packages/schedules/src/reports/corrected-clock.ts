@@ -14,6 +14,8 @@ export class CorrectedClock {
   readonly #clock: Clock;
   readonly #clocks: MemberClocks;
   #errorMs = 0;
+  /** The cluster time of the last `read`, minus the member's monotonic time. */
+  #offsetMs: number | undefined;
   #checked: { readonly monotonic: number; readonly wall: number } | undefined;
 
   constructor(clock: Clock, clocks: MemberClocks) {
@@ -38,12 +40,18 @@ export class CorrectedClock {
     return this.#clocks.wallClock() - this.#errorMs;
   }
 
+  /** Returns an estimate of the time that a `read` would report as reached. `now` can be ahead of it, because the members' clocks differ. */
+  reached(): number {
+    return this.#offsetMs === undefined ? this.now() : this.#clock.now() + this.#offsetMs;
+  }
+
   /** Asks the members for their time, and corrects this clock. If no majority answers, the last correction stays. */
   async read(): Promise<ClusterTime> {
     try {
       const time = await this.#clocks.read();
       const own = this.#clocks.wallClock();
       this.#errorMs = own - Math.min(Math.max(own, time.reached), time.ceiling);
+      this.#offsetMs = time.reached - this.#clock.now();
       return time;
     } finally {
       this.#checked = { monotonic: this.#clock.now(), wall: this.#clocks.wallClock() };
