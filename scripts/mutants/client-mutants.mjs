@@ -288,8 +288,8 @@ const ofAccess = [
     [
       [
         'P14 the turns of a batch are bounded only with authorize',
-        'const calls = decodeBatch',
-        'if (!caller.isRestricted) return entry; const calls = decodeBatch',
+        'const checked = withOneWish',
+        'if (!caller.isRestricted) return entry; const checked = withOneWish',
       ],
     ],
     ['coordination', 'campaigns/unused-turns'],
@@ -318,8 +318,8 @@ const ofAttempts = [
       ['H55 a member retries the append of a client', 'context.isStalled || isOutage ?', 'true ?'],
       ['H55 a stalled append gets a second copy', 'context.isStalled || isOutage ?', 'false ?'],
       ['H55 a member makes one attempt for an older client', '!isAttempt || context.isStalled', 'context.isStalled'],
-      ['H60 a member encodes the entry of a client again', 'content.isIn(entry)', 'false'],
-      ['P14 the log holds an entry that was not allowed', 'content.isIn(entry)', 'true'],
+      ['H60 a member encodes the entry of a client again', 'content?.isIn(entry)', 'false'],
+      ['P14 the log holds an entry that was not allowed', 'content?.isIn(entry)', 'true'],
       ['H55 a client retries a final failure', 'if (!isRetryable) throw error;', 'isRetryable = true;'],
       ['H55 a client retries a final failure after a stall', 'delayMs === undefined && ', ''],
     ],

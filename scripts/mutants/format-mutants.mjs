@@ -3,6 +3,8 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const src = 'packages/core/src/formats';
 const messages = ['core', 'communicator/message-codec'];
+const binaryForm = ['core', 'node/binary-form'];
+const binaryValues = ['coordination', 'binary-values'];
 
 export const formatMutants = [
   ...mutantsOf(
@@ -46,5 +48,59 @@ export const formatMutants = [
       ],
     ],
     ['core', 'communicator/entry-bytes'],
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/members/member-formats.ts',
+    [
+      [
+        'H41 raw bytes are written beside an older member',
+        '(storageFormat.name) < binaryVersion',
+        '(storageFormat.name) < 1',
+      ],
+    ],
+    binaryForm,
+  ),
+  ...mutantsOf(
+    `${src}/entry.ts`,
+    [
+      [
+        'H41 an entry with raw bytes has version 1',
+        'isBinaryForm(payload)) return binaryVersion',
+        'isBinaryForm(payload)) return 1',
+      ],
+    ],
+    binaryForm,
+  ),
+  ...mutantsOf(
+    `${src}/frozen-state.ts`,
+    [
+      [
+        'H41 members compare the binary form',
+        'this.#parts(textOnly, dividedTextParts)',
+        'this.#parts(() => true, dividedTextParts)',
+      ],
+    ],
+    binaryForm,
+  ),
+  ...mutantsOf(
+    'packages/core/src/bytes/binary-codec.ts',
+    [
+      [
+        'H41 a custom codec gets the binary form',
+        'copyOfBytes(textFormOf(bytes))',
+        'copyOfBytes(bytes ?? textFormOf(bytes))',
+      ],
+    ],
+    binaryForm,
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/local-map-store.ts',
+    [['H41 a map stores raw bytes beside an older member', 'return this.#time.allowsDates;', 'return true;']],
+    binaryValues,
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/serve-keys.ts',
+    [['H41 an older client gets raw bytes', 'wait?.readsBinary === true', 'wait !== undefined']],
+    binaryValues,
   ),
 ];

@@ -75,7 +75,7 @@ const ofChanges = [
     [
       [
         'P12 the result of a read shares its bytes with the state',
-        'this.#codec.decode(new Uint8Array(bytes))',
+        'decodeWith(this.#codec, bytes)',
         'this.#codec.decode(bytes)',
       ],
     ],

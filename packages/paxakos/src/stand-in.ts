@@ -131,9 +131,13 @@ async function until(isOver: () => boolean): Promise<void> {
 }
 
 function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {
+  const stored: Record<string, number> = {};
+  const noteUse = (format: string, version: number): void => {
+    stored[format] = version;
+  };
   const service = {
     name: 'the stopped service',
-    reads: (format: string): number => formats[format] ?? 1,
+    reads: (format: string): number => formats[format] ?? stored[format] ?? 1,
     handles: (): boolean => true,
   };
   return {
@@ -144,7 +148,7 @@ function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: Stand
     ...(hasBackup ? { tuning: { foundingDelayMs: 1 } } : { starting: { as: 'join' } }),
     storage,
     transport: memoryNetwork().transport(id),
-    standbys: { all: [service], onChange: () => () => {} },
+    standbys: { all: [service], onChange: () => () => {}, noteUse },
     logger: false,
     elections: true,
     schedules: true,

@@ -16,7 +16,11 @@ const present = join(scratch, 'present');
 /** Answers each message with one more visit. `formatVersionMax` keeps the way back open. */
 const program = `import { startReplica } from 'paxakos';
 const replica = await startReplica({ storage: process.argv[2], maps: { visits: true }, formatVersionMax: ${previousFormatMax}, stopOnSignals: true });
+const image = new Uint8Array(100_000).fill(7);
 process.on('message', async () => {
+  const { value = image } = (await replica.maps.visits.get('image')) ?? {};
+  if (Buffer.compare(value, image) !== 0) throw new Error('the bytes have changed');
+  await replica.maps.visits.set('image', image);
   const visit = await replica.locks.using('visit', async ({ token }) => ({ token, count: await replica.maps.visits.increment('all') }));
   process.send({ ...visit, host: (await replica.health()).host?.pid });
 });

@@ -2,6 +2,7 @@
 // ignore each entry as malformed, and a command would show empty maps.
 import { type Codec, jsonCodec } from '@paxakos/core';
 import type { Entry } from '@paxakos/core/contracts';
+import { decodeWith } from '@paxakos/core/internal';
 import { decodeRecord, payloadOf, typeOf } from '@paxakos/core/internal/formats';
 import { showText } from '@paxakos/settings';
 
@@ -42,7 +43,7 @@ function entriesIn(bytes: Uint8Array): readonly Entry[] {
 function isRestored(entry: Entry, codec: Codec): boolean {
   const type = typeOf(entry);
   try {
-    const payload = codec.decode(new Uint8Array(payloadOf(entry))) as Payload;
+    const payload = decodeWith(codec, payloadOf(entry)) as Payload;
     if (batchTypes.includes(type)) return payload.bytes instanceof Uint8Array;
     if (type === 'map/transact')
       return payload.operations?.every(({ value }) => value === undefined || value instanceof Uint8Array) === true;

@@ -1,4 +1,5 @@
 import type { Codec } from '../contracts/index.ts';
+import { checkedForeign } from './binary-form.ts';
 
 /** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
@@ -9,8 +10,8 @@ const depthMax = 500;
 const roughBytes = 16 * 1024;
 
 /**
- * Marks the `encode` function of a codec whose output is never shorter than JSON, so that `encodeWithin` can refuse a large value without
- * encoding it. An unmarked codec may compress, so it must encode the whole value.
+ * Marks the `encode` function of a codec whose output is a new array, and never shorter than JSON with raw bytes. So `encodeWithin` can refuse a
+ * large value without encoding it. An unmarked codec may compress, so it must encode the whole value.
  */
 export function writingJson(encode: Codec['encode']): Codec['encode'] {
   return Object.assign(encode, { writesJson: true });
@@ -21,10 +22,12 @@ export function writingJson(encode: Codec['encode']): Codec['encode'] {
  * time to detect that depends on the limit, and not on the size of the value. Errors of the codec propagate.
  */
 export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
-  if ('writesJson' in Reflect.get(codec, 'encode') && exceedsAsJson(value, bytesMax)) return undefined;
+  const writesJson = 'writesJson' in Reflect.get(codec, 'encode');
+  if (writesJson && exceedsAsJson(value, bytesMax)) return undefined;
   const bytes = codec.encode(value);
+  if (bytes.length > bytesMax) return undefined;
   // Keeps a copy, because some codecs reuse their output buffer.
-  return bytes.length > bytesMax ? undefined : new Uint8Array(bytes);
+  return writesJson ? bytes : new Uint8Array(checkedForeign(bytes));
 }
 
 /** Returns true if the JSON of a value is certainly longer than `lengthMax`. Reads the value only up to that length. */

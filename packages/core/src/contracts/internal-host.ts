@@ -18,6 +18,12 @@ import type { CoordNum, IncarnationId, NodeId, RoundNum, RoundRange } from './nu
 import type { Pace } from './pace.ts';
 import type { LowSpace, StorageHolders, StoredSnapshot } from './storage.ts';
 
+/** A long part of an encoded state. The length of each piece but the last is a multiple of 4. */
+export interface DividedPart {
+  readonly length: number;
+  readonly pieces: Iterable<Uint8Array>;
+}
+
 /**
  * Exchanges messages with processes that need not be members. Anyone on the bus can send to it, so the decoration must check each message
  * and limit the memory that it spends on the senders (rule P14). Messages from another cluster do not arrive.
@@ -175,7 +181,7 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
    *
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the state cannot be frozen.
    */
-  freezeState(this: void): (Iterable<Uint8Array> & { prepare?(): boolean; discard?(): void }) | undefined;
+  freezeState(this: void): (Iterable<Uint8Array | DividedPart> & { prepare?(): boolean; discard?(): void }) | undefined;
   /**
    * Replaces the state, to undo a change that a read function has wrongly made. Call it during that read. `state` must be a copy that was frozen
    * earlier during the same read, and thawed again.

@@ -1,3 +1,4 @@
+import { binaryVersion, isBinaryForm } from '../bytes/binary-form.ts';
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { writeTicket } from '../bytes/ticket.ts';
@@ -6,11 +7,15 @@ import type { EntryKind, SessionTicket } from '../contracts/index.ts';
 import type { Entry } from '../contracts/message.ts';
 
 /**
- * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. An entry is written with version 2 only
- * if its session ticket has the field `follows`. An older node must refuse such an entry by its version, because it would otherwise skip the entry
- * silently. All other entries have version 1.
+ * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. An entry has the lowest version that
+ * describes it, so that an older node refuses only the entries that it would misread:
+ *
+ * - 10 if its payload is in the binary form of the default codec.
+ * - 2 if its session ticket has the field `follows`.
+ * - 1 otherwise.
  */
-export const entryVersion = 2;
+export const entryVersion: number = binaryVersion;
+const followsVersion = 2;
 
 /** The maximum size of an entry's id, and the maximum size of its type, in bytes. */
 export const entryIdBytesMax = 255;
@@ -49,7 +54,7 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
   const from = isShared ? slabUsed : 0;
   const typeAt = put(id, bytes, from + idAt);
   let at = put(type, bytes, typeAt);
-  bytes[from] = ticket?.follows === undefined ? 1 : entryVersion;
+  bytes[from] = versionOf(kind, payload, ticket);
   bytes[from + 1] = ticket === undefined ? kinds.indexOf(kind) : ticketedCode;
   bytes[from + 2] = checkedLength('id', typeAt - from - idAt, entryIdBytesMax);
   bytes[from + 3] = checkedLength('type', at - typeAt, entryTypeBytesMax);
@@ -62,6 +67,11 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
   // Create the views with the `Uint8Array` constructor, which takes half the time of `subarray`.
   const idBytes = new Uint8Array(buffer, from + idAt, bytes[from + 2]);
   return { kind, id: idBytes, bytes: new Uint8Array(buffer, from, at - from) };
+}
+
+function versionOf(kind: EntryKind, payload: Part, ticket: SessionTicket | undefined): number {
+  if (kind === 'application' && typeof payload !== 'string' && isBinaryForm(payload)) return binaryVersion;
+  return ticket?.follows === undefined ? 1 : followsVersion;
 }
 
 /** Creates an application entry. */
@@ -104,9 +114,12 @@ function bytesOf(ticket: SessionTicket): Uint8Array {
  * version.
  */
 export function entryFrom(bytes: Uint8Array): Entry | undefined {
-  const isKnown = bytes[0] === 1 || (bytes[0] === entryVersion && bytes[1] === ticketedCode);
-  if (bytes.length < idAt || !isKnown) return undefined;
   const kind = kinds[bytes[1] as number];
+  const isKnown =
+    bytes[0] === 1 ||
+    (bytes[0] === followsVersion && bytes[1] === ticketedCode) ||
+    (bytes[0] === binaryVersion && kind === 'application');
+  if (bytes.length < idAt || !isKnown) return undefined;
   if (kind === undefined || payloadStart(bytes) > bytes.length) return undefined;
   return { kind, id: bytes.subarray(idAt, idAt + (bytes[2] as number)), bytes };
 }

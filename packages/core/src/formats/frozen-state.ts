@@ -1,7 +1,13 @@
+import { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
+import type { Standbys } from '../contracts/format.ts';
 import { type ApplyContext, type Codec, InvalidError, SnapshotError, type StateFactory } from '../contracts/index.ts';
+import type { DividedPart } from '../contracts/internal-host.ts';
+import { noteBinaryUse } from '../internal/format-exchange.ts';
 import { syncResult } from '../internal/state-results.ts';
 import { type CheckParts, MapCheck } from '../values/check-maps-encoded.ts';
+import { type BinaryGate, textOnly } from '../values/encode-json.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
+import { dividedTextParts, encodeJsonParts } from '../values/json-parts.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
 /** The part of a state that a node uses. Every `State` matches this type, whatever entries it handles. */
@@ -34,13 +40,17 @@ export class FrozenState {
   #detachSteps: Iterator<void> | undefined;
   #encoded: readonly Uint8Array[] | undefined;
   #readers = 1;
+  readonly #hasDefaultCodec: boolean;
+  /** The copy of a large state that has the default codec. Each reader encodes it in the form that it needs. */
+  #copy: { readonly value: unknown } | undefined;
 
   /** Freezes a state. Throws a `SnapshotError` if that fails. */
   constructor(state: AnyState, parts: CheckParts) {
+    this.#hasDefaultCodec = parts.codec === jsonCodec;
     try {
       const value = syncResult('freeze', state.freeze());
       this.maps = new MapCheck(value, parts);
-      const [first, second] = this.maps.encode();
+      const [first, second] = this.#hasDefaultCodec ? encodeJsonParts(value, () => true) : this.maps.encode();
       const isWhole = first !== undefined && second === undefined;
       this.#detachSteps = isWhole ? this.#keep([first], parts.codec) : this.#detach(value, parts);
       if (isWhole) this.detach();
@@ -76,12 +86,24 @@ export class FrozenState {
     if (--this.#readers === 0) this.#detachSteps = undefined;
   }
 
-  /** Yields the encoded state. Equal states are encoded to equal parts. Throws a `SnapshotError` if the codec fails. */
-  *parts(): Generator<Uint8Array> {
+  /** Yields the encoded state for a snapshot. Throws a `SnapshotError` if the codec fails. */
+  parts(allowsBinary: BinaryGate = textOnly): Generator<Uint8Array> {
+    return this.#parts(allowsBinary, (value) => encodeJsonParts(value, allowsBinary));
+  }
+
+  /** Like `parts`, but equal states give equal parts on all members, whichever formats each of them may store (H41). */
+  comparableParts(): Generator<Uint8Array | DividedPart> {
+    return this.#parts(textOnly, dividedTextParts);
+  }
+
+  *#parts<Part>(allowsBinary: BinaryGate, encode: (value: unknown) => Iterable<Part>): Generator<Part | Uint8Array> {
+    const inForm = (part: Uint8Array): Uint8Array =>
+      this.#hasDefaultCodec && isBinaryForm(part) && !allowsBinary() ? textFormOf(part) : part;
     while (this.#detachSteps !== undefined) this.detach();
     if (this.failure !== undefined) throw this.failure;
     try {
-      yield* this.#encoded ?? this.maps.encode();
+      if (this.#copy !== undefined) yield* encode(this.#copy.value);
+      else yield* this.#encoded?.map(inForm) ?? this.maps.encode();
     } catch (cause) {
       throw notFrozen(cause);
     }
@@ -92,7 +114,8 @@ export class FrozenState {
     while (!copy.advance(stepValues)) yield;
     // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that
     // could not be copied, and its error names the path.
-    if (!(copy.isShared || this.holdsEntries) || checkParts.codec === jsonCodec) {
+    if (!(copy.isShared || this.holdsEntries) || this.#hasDefaultCodec) {
+      if (this.#hasDefaultCodec) this.#copy = { value: copy.value };
       this.maps = new MapCheck(copy.value, checkParts);
       return;
     }
@@ -140,14 +163,21 @@ export function checkStateVersion(
 
 /** Creates a state from the parts of its encoded form. Rejects with a `SnapshotError` if that fails. */
 export async function thawState(
-  { codec, state: factory }: { readonly codec: Codec; readonly state: StateFactory<AnyState> },
+  {
+    codec,
+    state: factory,
+    standbys,
+  }: { readonly codec: Codec; readonly state: StateFactory<AnyState>; readonly standbys?: Standbys },
   parts: AsyncIterable<Uint8Array>,
 ): Promise<AnyState> {
   let isComplete = false;
   const sourceErrors: unknown[] = [];
   const all = async function* (): AsyncGenerator<Uint8Array> {
     try {
-      yield* parts;
+      for await (const part of parts) {
+        if (isBinaryForm(part)) noteBinaryUse(standbys);
+        yield part;
+      }
       isComplete = true;
     } catch (error) {
       sourceErrors.push(error);

@@ -1,5 +1,6 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
+import type { Standbys } from '../contracts/format.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
 /**
@@ -14,9 +15,14 @@ export const formatNameBytesMax = 64;
 
 /**
  * The format that determines how a storage may lay out its data. A member of 0.10 converts its directory to an earlier layout unless every member
- * declares at least version 8.
+ * declares at least version 8. In version 10, entries, snapshots and the messages of clients may have the binary form of the default codec.
  */
 export const storageFormat = { name: 'paxakos/storage', version: 10 } as const;
+
+/** Records that the storage has, or is about to get, the binary form of the default codec. */
+export function noteBinaryUse(standbys: Standbys | undefined): void {
+  standbys?.noteUse?.(storageFormat.name, storageFormat.version);
+}
 
 /**
  * The format of tickets, in entries and in messages. In version 9, a ticket can name its predecessor. A member of 0.10 writes such tickets only if

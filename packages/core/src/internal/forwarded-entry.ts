@@ -1,3 +1,4 @@
+import { decodeWith } from '../bytes/binary-codec.ts';
 import type { AnyLogEntry, Codec } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 
@@ -7,7 +8,7 @@ import { InvalidError } from '../contracts/index.ts';
 export function forwardedEntry(entryId: string, payload: Uint8Array, codec: Codec): AnyLogEntry {
   let rest: unknown;
   try {
-    rest = codec.decode(payload);
+    rest = decodeWith(codec, payload);
   } catch (error) {
     throw new InvalidError(
       'entry',

@@ -1,6 +1,8 @@
 /** Code that the packages of paxakos share. It can change in any release. */
 
 export { useNativeBytes } from '../bytes/base64.ts';
+export { binaryCodecOf, decodeWith } from '../bytes/binary-codec.ts';
+export { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
 export { stateCodecOf } from '../bytes/state-codec.ts';
@@ -9,7 +11,13 @@ export type { GuardedBids } from '../contracts/bid-guard.ts';
 export { markBinary } from '../contracts/binary-mark.ts';
 export type { NoQuorumReasons } from '../contracts/errors.ts';
 export type { Standby, Standbys } from '../contracts/format.ts';
-export type { ClientChannel, GoverningCluster, MandateSeen, OpenRounds } from '../contracts/internal-host.ts';
+export type {
+  ClientChannel,
+  DividedPart,
+  GoverningCluster,
+  MandateSeen,
+  OpenRounds,
+} from '../contracts/internal-host.ts';
 export { defineInternalDecoration, type InternalHost, internalHost } from '../contracts/internal-host.ts';
 export type { EntryOfType } from '../contracts/log-entry.ts';
 export type { LoggedEntry } from '../contracts/logged-entry.ts';

@@ -1,4 +1,5 @@
 import { fromBase64, toBase64 } from '../bytes/base64.ts';
+import { BlockReader, isBinaryForm, joinBlocks, withBase64 } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 import { InvalidError } from '../contracts/index.ts';
@@ -25,27 +26,31 @@ const negativeZero = { [bytesKey]: 0 };
 const negativeZeroText = JSON.stringify(negativeZero);
 
 /**
- * A placeholder for a long byte array, which `textOf` replaces with the base64 in the finished text. If `JSON.stringify` got the base64 itself, it
- * would spend most of its time scanning it for characters to escape.
+ * A placeholder for a long byte array. The binary form keeps it. In the text form, base64 replaces it in the finished text: if `JSON.stringify` got
+ * the base64 itself, it would spend most of its time scanning it for characters to escape.
  */
 const longBytes = { [bytesKey]: 1 };
-const longBytesText = JSON.stringify(longBytes);
 const longBytesMin = 512;
-/** The base64 strings that `textOf` will insert for the `longBytes` placeholders in the text that it is building, in order. */
-const omitted: string[] = [];
+/** The byte arrays for the `longBytes` placeholders in the text that `serialized` is building, in order. */
+const omitted: Uint8Array[] = [];
 
 class LongBytes {
-  readonly #base64: string;
+  readonly #bytes: Uint8Array;
 
   constructor(bytes: Uint8Array) {
-    this.#base64 = toBase64(bytes);
+    this.#bytes = bytes;
   }
 
   toJSON(): unknown {
-    omitted.push(this.#base64);
+    omitted.push(this.#bytes);
     return longBytes;
   }
 }
+
+/** Returns true if the binary form may be written. It is called only for a value with a long byte array, because no other value has that form. */
+export type BinaryGate = () => boolean;
+
+export const textOnly: BinaryGate = () => false;
 
 /** The greatest length of an array that is checked for extra properties. The check visits all items in one step, and blocks other work. */
 const checkedItemsMax = 100_000;
@@ -61,35 +66,45 @@ export function encodeJson(value: unknown, path: Path = [], isState = false): Ui
   return stringified(escaped(value, path, isState));
 }
 
-/** Returns the text that `encodeJson` encodes. */
-export function jsonTextOf(value: unknown): string {
-  return textOf(escaped(value, []));
-}
-
 /** Encodes a value that has already passed through `escaped`. */
-export function stringified(plain: unknown): Uint8Array {
-  return encodeUtf8(textOf(plain));
+export function stringified(plain: unknown, allowsBinary: BinaryGate = textOnly): Uint8Array {
+  const form = serialized(plain, allowsBinary);
+  return typeof form === 'string' ? encodeUtf8(form) : form;
 }
 
-function textOf(plain: unknown): string {
+/** Like `stringified`, but returns the text form as a string. */
+export function serialized(plain: unknown, allowsBinary: BinaryGate): Uint8Array | string {
   // A getter in the value may call this function again, or throw. So each call uses and removes only its own items of `omitted`.
   const first = omitted.length;
   try {
     const text = JSON.stringify(plain);
     const signed = text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text;
     if (omitted.length === first) return signed;
+    if (allowsBinary()) return joinBlocks([encodeUtf8(signed), ...omitted.slice(first)]);
     let next = first;
-    return signed.replaceAll(longBytesText, () => `{"${bytesKey}":"${omitted[next++]}"}`);
+    return withBase64(signed, () => omitted[next++] as Uint8Array);
   } finally {
     if (omitted.length > first) omitted.length = first;
   }
 }
 
-/** Decodes JSON. `depth` is the nesting level of the value itself. `isState` restores the properties that are `undefined`. */
+/** What `restored` needs besides the JSON. `blocks` has the long byte arrays of the binary form. */
+interface Decoding {
+  readonly isState: boolean;
+  readonly blocks: BlockReader | undefined;
+}
+
+/**
+ * Decodes the text form or the binary form. The result shares no memory with `bytes`. `depth` is the nesting level of the value itself. `isState`
+ * restores the properties that are `undefined`.
+ */
 export function decodeJson(bytes: Uint8Array, depth = 0, isState = false): unknown {
-  const text = decodeUtf8(bytes);
-  const value: unknown = JSON.parse(text);
-  return mayHoldSpecialKeys(text) ? restored(value, depth, isState) : value;
+  const blocks = isBinaryForm(bytes) ? new BlockReader(bytes) : undefined;
+  const text = decodeUtf8(blocks?.next() ?? bytes);
+  const parsed: unknown = JSON.parse(text);
+  const value = mayHoldSpecialKeys(text) ? restored(parsed, depth, { isState, blocks }) : parsed;
+  blocks?.end();
+  return value;
 }
 
 /**
@@ -219,21 +234,23 @@ function isLeaf(value: unknown): boolean {
   );
 }
 
-function restored(value: unknown, depth: number, isState: boolean): unknown {
+function restored(value: unknown, depth: number, decoding: Decoding): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (depth >= depthMax) throw new InvalidError('encoded value', value, `it is nested deeper than ${depthMax} levels`);
-  if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1, isState));
+  if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1, decoding));
   const keys = Object.keys(value);
   if (!keys.some(isSpecialKey)) {
     // The value comes from `JSON.parse`, so it is safe to change it in place.
     const own = value as Record<string, unknown>;
-    for (const key of keys) own[key] = restored(own[key], depth + 1, isState);
+    for (const key of keys) own[key] = restored(own[key], depth + 1, decoding);
     return own;
   }
   const properties: [string, unknown][] = [];
   for (const key of keys) {
     const item = (value as Readonly<Record<string, unknown>>)[key];
     if (key === bytesKey) {
+      const isLong = keys.length === 1 && item === longBytes[bytesKey];
+      if (isLong && decoding.blocks !== undefined) return new Uint8Array(decoding.blocks.next());
       if (keys.length > 1 || typeof item !== 'string')
         throw new InvalidError(bytesKey, item, 'use a base64 string, and no other key in the same object');
       return fromBase64(item);
@@ -242,13 +259,13 @@ function restored(value: unknown, depth: number, isState: boolean): unknown {
       if (keys.length > 1 || !Array.isArray(item))
         throw new InvalidError(key, item, 'use a list of entries, and no other key in the same object');
       // Each map checks the types of its entries.
-      const entries = restored(item, depth + 1, isState) as readonly (readonly [string, never])[];
+      const entries = restored(item, depth + 1, decoding) as readonly (readonly [string, never])[];
       return (key === mapKey ? new StateMap(entries) : new BytesMap(entries)).freeze();
     }
     if (key === '__proto__') continue;
-    properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1, isState)]);
+    properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1, decoding)]);
   }
-  if (isState && keys.includes(undefinedKey)) insertUndefined(properties, Reflect.get(value, undefinedKey));
+  if (decoding.isState && keys.includes(undefinedKey)) insertUndefined(properties, Reflect.get(value, undefinedKey));
   return Object.fromEntries(properties);
 }
 

@@ -1,8 +1,9 @@
+import { setBinaryCodec } from '../bytes/binary-codec.ts';
 import { writingJson } from '../bytes/encode-within.ts';
 import { copyOfBytes } from '../bytes/is-bytes.ts';
 import { setStateCodec } from '../bytes/state-codec.ts';
 import type { Codec } from '../contracts/index.ts';
-import { decodeJson, encodeJson } from './encode-json.ts';
+import { decodeJson, encodeJson, escaped, stringified } from './encode-json.ts';
 import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
 
 /**
@@ -13,6 +14,9 @@ import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
  * kinds, arrays, and plain objects that contain these. Equal objects are encoded to the same bytes only if their keys are in the same order.
  * Decoding ignores the key `__proto__`. Encoding ignores non-enumerable properties, and extra properties of bytes and maps.
  *
+ * `encode` always writes JSON, with bytes in base64. A node or a client that has this codec stores and sends long byte arrays as they are, in a
+ * binary form that `decode` reads too.
+ *
  * `encode` leaves out a property that is `undefined`, as JSON does. `encodeParts` keeps it, so that a state is the same after a snapshot.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) for any other value, for the key `__proto__`, for symbol keys, for extra properties of an array
@@ -21,7 +25,7 @@ import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
 export const jsonCodec: Required<Codec<unknown>> = {
   encode: writingJson((value) => encodeJson(value)),
   decode: (bytes) => decodeJson(bytes),
-  encodeParts: encodeJsonParts,
+  encodeParts: (value) => encodeJsonParts(value),
   decodeParts: decodeJsonParts,
 };
 
@@ -30,6 +34,11 @@ setStateCodec(jsonCodec, {
   ...jsonCodec,
   encode: (value) => encodeJson(value, [], true),
   decode: (bytes) => decodeJson(bytes, 0, true),
+});
+
+setBinaryCodec(jsonCodec, {
+  encode: writingJson((value) => stringified(escaped(value, []), () => true)),
+  decode: jsonCodec.decode,
 });
 
 /**

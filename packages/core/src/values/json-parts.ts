@@ -1,9 +1,24 @@
+import { toBase64 } from '../bytes/base64.ts';
+import { joinBlocks } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
+import { encodeUtf8 } from '../bytes/utf8.ts';
 import { isMarkedBinary } from '../contracts/binary-mark.ts';
 import { InvalidError } from '../contracts/index.ts';
+import type { DividedPart } from '../contracts/internal-host.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
 import { BytesMap, viewsOf } from './bytes-map.ts';
-import { checkKeys, decodeJson, depthMax, escaped, frozenMap, type Path, refused, stringified } from './encode-json.ts';
+import {
+  type BinaryGate,
+  checkKeys,
+  decodeJson,
+  depthMax,
+  escaped,
+  frozenMap,
+  type Path,
+  refused,
+  stringified,
+  textOnly,
+} from './encode-json.ts';
 import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
 
@@ -16,6 +31,13 @@ const partWeight = 32_768;
  */
 const listPartWeight = 86_000;
 
+/** The size of the chunks into which a long byte array is divided. It is a multiple of 3, so that their base64 needs no padding. */
+const chunkBytes = 64_500;
+
+interface LongArray {
+  readonly long: Uint8Array;
+}
+
 /** A collection that can be divided. */
 type Container = 'array' | 'object' | 'map' | 'bytesMap';
 
@@ -26,12 +48,13 @@ type Container = 'array' | 'object' | 'map' | 'bytesMap';
  * - `['array']`, `['object']`, `['map']` or `['bytesMap']` begins a collection, and `['end']` ends it.
  * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value. A property that is
  *   `undefined` has only its key.
+ * - `['bytes', length]` begins a long byte array. Its chunks follow as binary parts, and `['end']` ends it.
  * - `['key', key]` is the key of the next value, if that value is itself divided.
  *
  * The items of a `BytesMap` are not in `'+'` steps, but in binary parts (see `encodeBinaryPart`). So are the items of an array from
  * `markBinary`, with empty keys.
  */
-type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown];
+type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key' | 'bytes', unknown];
 
 /**
  * The number of arrays that a `'+'` step wraps around the value of a map item, as in `['+', [[key, value]]]`. They do not count
@@ -39,12 +62,25 @@ type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown]
  */
 const stepDepth = 3;
 
-/** Encodes a value in parts of about 32 KiB. A part is longer only if it contains a single longer string or `Uint8Array`. */
-export function* encodeJsonParts(value: unknown): Generator<Uint8Array> {
-  for (const step of stepsOf(value, [])) yield isBytes(step) ? step : stringified(step);
+/** Encodes a value in parts of 32 to 64 KiB. A part is longer only if it contains a single longer string, or a byte array that is not divided. */
+export function* encodeJsonParts(value: unknown, allowsBinary: BinaryGate = textOnly): Generator<Uint8Array> {
+  for (const step of stepsOf(value, [])) {
+    if (!('long' in step)) yield isBytes(step) ? step : stringified(step, allowsBinary);
+    else if (allowsBinary()) yield* chunkPartsOf(step.long);
+    else yield stringified(['=', escaped(step.long, [])]);
+  }
 }
 
-function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
+/** Yields the parts of the text form, but those of long byte arrays in pieces. So no step takes long, and no string exceeds the engine's limit. */
+export function* dividedTextParts(value: unknown): Generator<Uint8Array | DividedPart> {
+  for (const step of stepsOf(value, [])) {
+    if ('long' in step) yield dividedPartOf(step.long);
+    else yield isBytes(step) ? step : stringified(step);
+  }
+}
+
+function* stepsOf(value: unknown, path: Path): Generator<Step | LongArray | Uint8Array> {
+  if (isBytes(value) && value.length > chunkBytes && path.length < depthMax) return yield { long: value };
   const container = containerOf(value);
   if (container === undefined || path.length >= depthMax || weigh(value) < partWeight)
     return yield ['=', escaped(value, path, true)];
@@ -55,6 +91,25 @@ function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
     yield* binaryPartsOf(keyless(value as readonly Uint8Array[]), listPartWeight);
   else yield* itemStepsOf(value as object, container, path);
   yield ['end'];
+}
+
+function* chunkPartsOf(bytes: Uint8Array): Generator<Uint8Array> {
+  // The step is in the binary form, so that each snapshot which needs version 10 has a part with the mark of that form.
+  yield joinBlocks([stringified(['bytes', bytes.length])]);
+  for (let at = 0; at < bytes.length; at += chunkBytes)
+    yield encodeBinaryPart([['', bytes.subarray(at, at + chunkBytes)]]);
+  yield stringified(['end']);
+}
+
+function dividedPartOf(bytes: Uint8Array): DividedPart {
+  const [head, tail] = [encodeUtf8('["=",{"$bytes":"'), encodeUtf8('"}]')];
+  function* pieces(): Generator<Uint8Array> {
+    yield head;
+    for (let at = 0; at < bytes.length; at += chunkBytes)
+      yield encodeUtf8(toBase64(bytes.subarray(at, at + chunkBytes)));
+    yield tail;
+  }
+  return { length: head.length + 4 * Math.ceil(bytes.length / 3) + tail.length, pieces: pieces() };
 }
 
 function* keyless(list: readonly Uint8Array[]): Generator<BytesItem> {
@@ -77,7 +132,7 @@ function* binaryPartsOf(all: Iterable<BytesItem>, weightMax: number): Generator<
   yield encodeBinaryPart(items);
 }
 
-function* itemStepsOf(value: object, container: Container, path: Path): Generator<Step | Uint8Array> {
+function* itemStepsOf(value: object, container: Container, path: Path): Generator<Step | LongArray | Uint8Array> {
   let items: unknown[] = [];
   let weight = 0;
   for (const [key, item] of itemsOf(value, path)) {
@@ -164,8 +219,10 @@ function itemsIn(part: Uint8Array): readonly BytesItem[] {
 }
 
 interface OpenContainer {
-  readonly type: Container;
+  readonly type: Container | 'bytes';
   readonly value: unknown;
+  /** The number of bytes that a byte array still lacks. */
+  missing?: number;
   /** The key under which the next value is stored, if that value is large and arrives in several parts. */
   key?: string;
 }
@@ -179,7 +236,10 @@ class ValueBuilder {
     const top = this.#open.at(-1);
     const [type, content] = Array.isArray(step) ? step : [];
     if (this.#done.length > 0) throw malformed('more than one value');
+    if (top?.missing) throw malformed('a byte array that ends too early');
     if (type === '=') this.#place(content);
+    else if (type === 'bytes' && typeof content === 'number' && Number.isSafeInteger(content) && content >= 0)
+      this.#open.push({ type, value: new Uint8Array(content), missing: content });
     else if (type === 'array') this.#open.push({ type, value: [] });
     else if (type === 'object') this.#open.push({ type, value: {} });
     else if (type === 'map') this.#open.push({ type, value: new StateMap() });
@@ -194,7 +254,9 @@ class ValueBuilder {
   }
 
   takeBytes(part: Uint8Array): void {
-    if (this.#open.at(-1)?.type !== 'array') return this.take(['+', itemsIn(part)]);
+    const top = this.#open.at(-1);
+    if (top?.type === 'bytes') return addChunks(top, itemsIn(part));
+    if (top?.type !== 'array') return this.take(['+', itemsIn(part)]);
     // The items of a list are views of their part, because copying each item would double the time. The part gets its own buffer, so that the views
     // keep no other bytes in memory.
     const own = part.length === part.buffer.byteLength ? part : new Uint8Array(part);
@@ -213,7 +275,18 @@ class ValueBuilder {
   }
 }
 
+function addChunks(open: OpenContainer, chunks: readonly BytesItem[]): void {
+  const bytes = open.value as Uint8Array;
+  for (const [, chunk] of chunks) {
+    const { missing = 0 } = open;
+    if (chunk.length > missing) throw malformed('a byte array that exceeds its length');
+    bytes.set(chunk, bytes.length - missing);
+    open.missing = missing - chunk.length;
+  }
+}
+
 function add({ type, value }: OpenContainer, item: unknown): void {
+  if (type === 'bytes') throw malformed('an item inside a byte array');
   if (type === 'array') return void (value as unknown[]).push(item);
   const [key, content] = Array.isArray(item) ? (item as readonly unknown[]) : [];
   if (typeof key !== 'string') throw malformed('an item without a key');

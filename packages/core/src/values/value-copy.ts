@@ -6,6 +6,8 @@ import { StateMap, withEmptyMutablePages } from './state-map.ts';
 
 /** In the work limit of `advance`, copying this many bytes counts as copying one value. */
 const bytesPerValue = 256;
+/** A longer byte array is copied in chunks of this size, so that other work can run between them. */
+const chunkBytes = 1024 * 1024;
 /** A value that is nested deeper than this may be circular, so the copy restarts with cycle detection. */
 const plainDepthMax = 64;
 /**
@@ -18,7 +20,7 @@ const callerValuesMax = 100_000;
 
 type Items = Record<string | number, unknown>;
 
-/** A collection whose items are being copied. An array has no `keys`. */
+/** A collection whose items are being copied. An array has no `keys`. The items of a long byte array are its chunks. */
 interface Filling {
   readonly source: object;
   readonly copy: object;
@@ -73,6 +75,7 @@ export class ValueCopy {
     filling.at += 1;
     this.#left -= 1;
     if (keys === undefined) {
+      if (ArrayBuffer.isView(source)) return this.#copyChunk(source as Uint8Array, copy as Uint8Array, at * chunkBytes);
       const item = (source as Items)[at];
       if (isObject(item)) (copy as Items)[at] = this.#begin(item, depth + 1);
       return;
@@ -86,6 +89,18 @@ export class ValueCopy {
     const value = this.#begin((source as Items)[key as string], depth + 1);
     if (key !== '__proto__') (copy as Items)[key as string] = value;
     else Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true });
+  }
+
+  #copyChunk(source: Uint8Array, copy: Uint8Array, from: number): void {
+    copy.set(source.subarray(from, from + chunkBytes), from);
+    this.#left -= chunkBytes / bytesPerValue;
+  }
+
+  #beginLongBytes(source: Uint8Array, prototype: object | null, depth: number): object {
+    // The copy keeps the class of the source, such as `Buffer`, whose constructor must not be called.
+    const copy: object = Object.setPrototypeOf(new Uint8Array(source.length), prototype);
+    this.#open.push({ source, copy, keys: undefined, length: Math.ceil(source.length / chunkBytes), depth, at: 0 });
+    return copy;
   }
 
   /** Returns the copy of a value. If that is a collection, later steps fill it. */
@@ -102,6 +117,8 @@ export class ValueCopy {
     if (Array.isArray(source)) return this.#fill(source, copyOfArray(source), undefined, depth);
     const prototype = Object.getPrototypeOf(source) as object | null;
     if (isPlain(source)) return this.#copyOfObject(source, prototype, depth);
+    if (!this.#isForCaller && isBytes(source) && source.length > chunkBytes)
+      return this.#beginLongBytes(source, prototype, depth);
     if (isBytes(source) || (ArrayBuffer.isView(source) && 'slice' in source)) {
       this.#left -= source.byteLength / bytesPerValue;
       return copyOfBytes(source as Uint8Array);

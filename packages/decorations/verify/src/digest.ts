@@ -10,8 +10,19 @@ export class DigestBuilder {
   add(content: Uint8Array | string): this {
     const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
     if (!(bytes instanceof Uint8Array)) throw new TypeError('the digest function must return a string or a Uint8Array');
+    this.beginPart(bytes.length);
+    return this.addPiece(bytes);
+  }
+
+  /** Begins a part of `length` bytes, whose pieces follow. */
+  beginPart(length: number): void {
+    this.#high ^= length;
+  }
+
+  /** Adds a piece of the current part. The length of each piece but the last must be a multiple of 4. */
+  addPiece(bytes: Uint8Array): this {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    let high = this.#high ^ bytes.length;
+    let high = this.#high;
     let low = this.#low;
     let at = 0;
     for (const end = bytes.length - 3; at < end; at += 4) {

@@ -1,5 +1,5 @@
 import type { RoundNum } from '@paxakos/core/contracts';
-import { type InternalHost, WorkPauses, WorkSlices } from '@paxakos/core/internal';
+import { type DividedPart, type InternalHost, WorkPauses, WorkSlices } from '@paxakos/core/internal';
 import { type Digest, DigestBuilder } from './digest.ts';
 
 const firstWorkMsMax = 200;
@@ -11,13 +11,23 @@ type OwnDigest = ((state: never) => string | Uint8Array) | undefined;
 interface Job {
   readonly round: RoundNum;
   readonly builder: DigestBuilder;
-  /** The parts of the frozen state that have not been read yet. */
-  readonly parts: Iterator<Uint8Array>;
+  /** Each step adds more of the frozen state to `builder`, and yields the number of bytes. */
+  readonly steps: Iterator<number>;
   /**
    * Does one step of the preparation that the frozen state needs before its first part can be read. Returns true once the preparation is complete.
    */
   readonly prepare: () => boolean;
   readonly done: (digest: Digest | undefined) => void;
+}
+
+function* adding(parts: Iterable<Uint8Array | DividedPart>, builder: DigestBuilder): Generator<number> {
+  for (const part of parts) {
+    builder.beginPart(part.length);
+    for (const piece of 'pieces' in part ? part.pieces : [part]) {
+      builder.addPiece(piece);
+      yield piece.length;
+    }
+  }
 }
 
 /**
@@ -75,20 +85,16 @@ export class Digester {
     try {
       const frozen = freezeState();
       if (frozen === undefined) return done(undefined);
-      const parts = frozen[Symbol.iterator]();
+      const steps = adding(frozen, builder);
       const prepare = (): boolean => frozen.prepare?.() ?? true;
       // A small state has a single part, so its digest is complete here.
-      for (let count = 0; count < 2 && prepare(); count += 1) {
-        const { done: isDone = false, value } = parts.next();
-        if (isDone) return done(builder.digest);
-        builder.add(value as Uint8Array);
-      }
+      for (let count = 0; count < 2 && prepare(); count += 1) if (steps.next().done) return done(builder.digest);
       if (skipsLarge) {
         frozen.discard?.();
         return done(undefined);
       }
       this.#next?.done(undefined);
-      this.#next = { round, builder, parts, prepare, done };
+      this.#next = { round, builder, steps, prepare, done };
     } catch (error) {
       reportError('state.freeze', error);
       return done(undefined);
@@ -137,15 +143,14 @@ export class Digester {
     try {
       while (this.#running === job) {
         const before = clock.now();
-        const { done = false, value } = job.parts.next();
-        if (!done) job.builder.add(value as Uint8Array);
+        const { done = false, value } = job.steps.next();
         workMs += clock.now() - before;
         if (done) {
           this.workMs = Math.min(workMs, Math.max(this.#measuredMs, firstWorkMsMax));
           this.#measuredMs = workMs;
           return job.builder.digest;
         }
-        await slices.next((value as Uint8Array).length);
+        await slices.next(value as number);
       }
     } catch (error) {
       reportError('state.freeze', error);

@@ -1,5 +1,5 @@
 import type { Commit, RetryPolicy } from '@paxakos/core/contracts';
-import { forwardedEntry, type InternalHost } from '@paxakos/core/internal';
+import { binaryCodecOf, forwardedEntry, type InternalHost, isBinaryForm } from '@paxakos/core/internal';
 import { backoff } from '@paxakos/core/plugin-kit';
 import { wireErrorOf } from '@paxakos/errors/internal';
 import type { ClientCaller } from '../contracts/client-service.ts';
@@ -21,13 +21,13 @@ export async function attemptFor(
   host: InternalHost,
   policy: ClientPolicy,
   order: ArrivalOrder,
-  { entryId, payload, ticket, isAttempt, isUnordered, description }: AppendRequest,
+  { entryId, payload, ticket, isAttempt, isUnordered, description, readsBinary }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
-  // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
-  const sent = forwardedEntry(entryId, payload.slice(), codec);
-  const content = new EntryContent(sent, payload);
+  const sent = forwardedEntry(entryId, payload, codec);
+  // The binary form is encoded anew, because a member may not read it. That is also faster than comparing its bytes.
+  const content = isBinaryForm(payload) ? undefined : new EntryContent(sent, payload);
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {
@@ -49,7 +49,7 @@ export async function attemptFor(
       policy.admit(sent, description === undefined ? caller : { description, ...caller }),
     ),
     pass: (entry) =>
-      content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
+      content?.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
   });
   // Makes the client's later appends wait for this large one. They could overtake it, and not every leader's communicator can restore the order.
   if (payload.length >= largeBytesMin && !host.overlapsLargeEntries) order.sendAlone(ticket, appending);
@@ -62,7 +62,11 @@ export async function attemptFor(
   }
   const { round } = commit;
   try {
-    return { type: 'value', round, value: encodeOutcome(codec, await commit.applied()) };
+    return {
+      type: 'value',
+      round,
+      value: encodeOutcome(readsBinary ? binaryCodecOf(codec) : codec, await commit.applied()),
+    };
   } catch (error) {
     return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
   }

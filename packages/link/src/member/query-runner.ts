@@ -1,6 +1,6 @@
 import { jsonCodec } from '@paxakos/core';
 import { AbortedError, InvalidError, isPaxakosError, type RoundNum, StoppedError } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
+import { binaryCodecOf, type InternalHost } from '@paxakos/core/internal';
 import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AsyncService, ClientService } from '../contracts/client-service.ts';
 import type { QueryRequest } from '../wire/client-message.ts';
@@ -33,6 +33,7 @@ export interface Query<Result> {
   readonly request: unknown;
   readonly minRound: RoundNum;
   readonly isLinearizable: boolean;
+  readonly readsBinary?: boolean;
   /** If true, the query waits while the node has no state, or has not reached `minRound`. It is false for a client, which can try another member. */
   readonly isPatient: boolean;
   readonly signal: AbortSignal | undefined;
@@ -73,7 +74,7 @@ export class QueryRunner {
 
   /** Answers the query of a client. */
   async run(
-    { service: name, payload, minRound, isLinearizable }: QueryRequest,
+    { service: name, payload, minRound, isLinearizable, readsBinary = false }: QueryRequest,
     caller: ScreenedCaller,
     asker: Asker,
   ): Promise<Answer> {
@@ -84,10 +85,20 @@ export class QueryRunner {
     const finish = (value: unknown, round: RoundNum): Extract<Answer, { type: 'value' }> => ({
       type: 'value',
       round,
-      value: value === undefined ? undefined : this.#encode(service, value),
+      value: value === undefined ? undefined : this.#encode(service, value, readsBinary),
     });
     const { signal } = caller;
-    const query = { asker, service: name, request, minRound, isLinearizable, isPatient: false, signal, finish };
+    const query = {
+      asker,
+      service: name,
+      request,
+      minRound,
+      isLinearizable,
+      readsBinary,
+      isPatient: false,
+      signal,
+      finish,
+    };
     let answer = await this.answer(query);
     if (!caller.isRestricted || service.screen === undefined) return answer;
     const copy = ({ value } = answer): unknown => (service.isBinary || !value ? value : jsonCodec.decode(value));
@@ -115,7 +126,7 @@ export class QueryRunner {
       return asked.finish(value, node.round);
     }
     const served = this.#servedAs(name);
-    const query = new RunningQuery(served, asked.isLinearizable);
+    const query = new RunningQuery(served, asked);
     try {
       return await this.#read(query, served.service.prepare(request, query), asked);
     } finally {
@@ -185,8 +196,9 @@ export class QueryRunner {
     throw new AbortedError('none', signal?.reason);
   }
 
-  #encode({ isBinary }: Partial<ClientService>, value: unknown): Uint8Array {
-    const bytes = isBinary ? (value as Uint8Array) : jsonCodec.encode(value);
+  #encode({ isBinary }: Partial<ClientService>, value: unknown, readsBinary: boolean): Uint8Array {
+    const codec = readsBinary ? binaryCodecOf(jsonCodec) : jsonCodec;
+    const bytes = isBinary ? (value as Uint8Array) : codec.encode(value);
     this.scheduler.spend(0, bytes.length);
     return bytes;
   }

@@ -13,12 +13,17 @@ export class RunningQuery implements QueryWait {
   /** True if the scheduler has woken the query, so that it need not queue again. */
   isScheduled = false;
   readonly isLinearizable: boolean;
+  readonly readsBinary: boolean;
   readonly #served: Served;
   readonly #ends: (() => void)[] = [];
   #keys: readonly string[] = [];
   #resume: (() => void) | undefined;
 
-  constructor(served: Served, isLinearizable: boolean) {
+  constructor(
+    served: Served,
+    { isLinearizable, readsBinary = false }: Pick<QueryWait, 'isLinearizable' | 'readsBinary'>,
+  ) {
+    this.readsBinary = readsBinary;
     this.isLinearizable = isLinearizable;
     this.#served = served;
     served.queries.add(this);

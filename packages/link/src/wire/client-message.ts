@@ -1,5 +1,5 @@
 import type { LifeId, SessionTicket } from '@paxakos/core/contracts';
-import { readTicket, writeTicket } from '@paxakos/core/internal';
+import { readTicket, textFormOf, writeTicket } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import type { EntryDescription } from '../contracts/client-service.ts';
@@ -15,6 +15,8 @@ const descriptionVersion = 6;
 const longQueryVersion = 8;
 /** The first byte of an unordered append, with or without a description. */
 const unorderedVersion = 9;
+/** This bit of a request's type stands for `readsBinary`. Only a member that declares version 10 of `paxakos/storage` gets it. */
+const binaryFlag = 0x80;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -24,7 +26,12 @@ export const queryBytesMax: number = 1024 * 1024;
 /** The maximum number of requests that one client may have open. */
 export const openMax = 16_384;
 
-export interface AppendRequest {
+interface AnswerForm {
+  /** True if the client reads the binary form of the default codec, so that the answer may have that form. Set only on a received request. */
+  readonly readsBinary?: boolean;
+}
+
+export interface AppendRequest extends AnswerForm {
   readonly type: 'append';
   readonly ticket: SessionTicket;
   readonly entryId: string;
@@ -60,7 +67,7 @@ export const establishedAnswers = 2;
 export const isNewWatch = (request: AppendRequest | QueryRequest): boolean =>
   request.type === 'query' && request.watch !== undefined && request.watch.answers < establishedAnswers;
 
-export interface QueryRequest {
+export interface QueryRequest extends AnswerForm {
   readonly type: 'query';
   readonly service: string;
   readonly minRound: number;
@@ -181,12 +188,13 @@ function idsIn(message: ProbeMessage | TallyMessage | ReceiptMessage): readonly 
   return message.type === 'probe' ? message.open : message.withdrawn;
 }
 
-export function encodeClientMessage(message: ClientMessage): Uint8Array {
+/** Pass `readsBinary` only if both sides read the binary form of the default codec. Otherwise, an entry in that form is converted. */
+export function encodeClientMessage(message: ClientMessage, readsBinary = false): Uint8Array {
   const writer = new ByteWriter();
   const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
   writer.u8(versionOf(message) ?? laterVersions[type] ?? 1);
-  writer.u8(types.indexOf(type));
+  writer.u8(types.indexOf(type) | (readsBinary && 'payload' in message ? binaryFlag : 0));
   if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
     writer.longId(message.rival);
@@ -210,7 +218,7 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
     writer.u8(message.isLinearizable ? 1 : 0);
     if (message.watch !== undefined) writer.u8(Math.min(message.watch.answers, establishedAnswers));
   }
-  writer.block(message.payload);
+  writer.block(readsBinary ? message.payload : textFormOf(message.payload));
   if (description !== undefined) writer.varint(description.version);
   for (const path of description?.droppedFields ?? []) writeCodeUnits(writer, path);
   return writer.view();
@@ -248,7 +256,9 @@ export function readAll<Item>(reader: ByteReader, read: () => Item): readonly It
 }
 
 function readMessage(reader: ByteReader, version: number): ClientMessage {
-  const type = types[reader.u8()];
+  const code = reader.u8();
+  const type = types[code & ~binaryFlag];
+  const form = (code & binaryFlag) !== 0 && { readsBinary: true };
   if (type === undefined) throw new MalformedError('an unknown type');
   if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
   if (type === 'present') return { type, rival: reader.longId(), since: reader.varint() };
@@ -272,6 +282,7 @@ function readMessage(reader: ByteReader, version: number): ClientMessage {
       ticket,
       entryId,
       payload,
+      ...form,
     } as const;
     if (version !== descriptionVersion && version !== unorderedVersion) return request;
     const description = (version === descriptionVersion || reader.remaining > 0) && {
@@ -291,5 +302,6 @@ function readMessage(reader: ByteReader, version: number): ClientMessage {
     isLinearizable,
     payload: reader.block(version < longQueryVersion ? queryBytesMax : entryBytesMax),
     ...watch,
+    ...form,
   };
 }

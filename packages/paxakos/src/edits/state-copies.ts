@@ -1,6 +1,6 @@
 import type { HandlerContext } from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
-import { isSmallValue, stateCodecOf, syncResult } from '@paxakos/core/internal';
+import { decodeWith, isSmallValue, stateCodecOf, syncResult } from '@paxakos/core/internal';
 import { resultDigestOf } from './value-digest.ts';
 
 /** A recorded entry. Its fields are kept encoded in `payload`, because a handler may modify the entry object that it receives. */
@@ -41,7 +41,7 @@ export class StateCopies {
   }
 
   decode(bytes: Uint8Array): unknown {
-    return this.codec.decode(new Uint8Array(bytes));
+    return decodeWith(this.codec, bytes);
   }
 
   /** Encodes and decodes a value, as a snapshot would. For example, the codec may turn a date into a string. */

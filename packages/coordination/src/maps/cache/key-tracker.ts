@@ -101,9 +101,9 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     return {
       isBinary: true,
       isAffectedBy: () => false,
-      prepare: (bytes) => {
+      prepare: (bytes, wait) => {
         const tracked = decodeTracked(bytes as Uint8Array);
-        const answer = service.prepare(tracked.request);
+        const answer = service.prepare(tracked.request, wait);
         return (state) => withTracking(this.#track(combinedState(state).maps, tracked), answer(state) as Uint8Array);
       },
     };

@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { encodeWithin, longMsMax } from '@paxakos/core/internal';
+import { binaryCodecOf, decodeWith, encodeWithin, longMsMax } from '@paxakos/core/internal';
 import { checkedMs } from '@paxakos/core/plugin-kit';
 import { issuesText } from '@paxakos/schemas/internal';
 import { andThen } from '../../shared/and-then.ts';
@@ -98,7 +98,7 @@ export class MapFormat<Value> {
   #encode(key: string, value: unknown): Uint8Array {
     let bytes: Uint8Array | undefined;
     try {
-      bytes = encodeWithin(this.#codec, value, valueBytesMax);
+      bytes = encodeWithin(binaryCodecOf(this.#codec), value, valueBytesMax);
     } catch (error) {
       // The codec may have refused an optional field that is `undefined`. Retry with a copy that has no such fields. Copying only now keeps the
       // usual case fast.
@@ -108,7 +108,7 @@ export class MapFormat<Value> {
         () => value,
       );
       if (copy === value) throw error;
-      bytes = encodeWithin(this.#codec, copy, valueBytesMax);
+      bytes = encodeWithin(binaryCodecOf(this.#codec), copy, valueBytesMax);
     }
     if (bytes === undefined) throw this.#refusal(key, 'has too many bytes', 'a value can be up to 1 MiB');
     return bytes;
@@ -175,6 +175,5 @@ export class MapFormat<Value> {
     return this.#schema === undefined ? this.#decode(bytes) : (this.#schema.readAtOnce(bytes) as Value);
   }
 
-  /** Decodes a copy, because some codecs return parts of their input, and the caller may change the result. */
-  readonly #decode = (bytes: Uint8Array): Value => this.#codec.decode(new Uint8Array(bytes)) as Value;
+  readonly #decode = (bytes: Uint8Array): Value => decodeWith(this.#codec, bytes) as Value;
 }

@@ -6,6 +6,7 @@ import { checkRequest } from '@paxakos/link/internal';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { floorVersion, type MapItem } from '../../state/entries/map-entry.ts';
+import { withTextValue } from '../../state/entries/value-forms.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { readKeysMax } from '../wire/key-query.ts';
 import { readBytesMax } from '../wire/view-query.ts';
@@ -37,7 +38,7 @@ const keysService: ClientService = {
 function itemsAt(table: MapTable, keys: readonly (readonly [string, string])[]): readonly (MapItem | null)[] {
   const items = keys.map(([map, key]) => table.get(map, key) ?? null);
   const bytes = items.reduce((sum, item) => sum + (item === null ? 0 : bytesOf(item)), 0);
-  if (bytes <= readBytesMax) return items;
+  if (bytes <= readBytesMax) return items.map((item) => item && withTextValue(item));
   throw new InvalidError('transaction', undefined, 'on a client, it can read up to 8 MiB', `reads ${bytes} bytes`);
 }
 

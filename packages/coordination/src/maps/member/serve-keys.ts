@@ -1,5 +1,6 @@
 import type { Clock, DecorationHost } from '@paxakos/core/contracts';
-import type { AnswerScreen, ClientAccess, ClientService } from '@paxakos/link';
+import { textFormOf } from '@paxakos/core/internal';
+import type { AnswerScreen, ClientAccess, ClientService, QueryWait } from '@paxakos/link';
 import { checkRequest } from '@paxakos/link/internal';
 import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
@@ -10,7 +11,15 @@ import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { KeyTracker } from '../cache/key-tracker.ts';
 import type { Read } from '../map-store.ts';
-import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../wire/key-query.ts';
+import {
+  asStored,
+  decodeKeys,
+  encodeKeys,
+  encodeResults,
+  type KeyResult,
+  readKeysMax,
+  type ValueForm,
+} from '../wire/key-query.ts';
 import { pageBytes } from '../wire/map-pages.ts';
 import { trackedServices } from '../wire/tracked-query.ts';
 import {
@@ -30,6 +39,8 @@ import type { ServeMaps } from './serve-maps.ts';
 
 /** A placeholder for a key that `authorize` has refused, or has not decided on yet. No map has this name. */
 const withheldKey: KeyAddress = { map: '', key: '' };
+
+const formFor = (wait: QueryWait | undefined): ValueForm => (wait?.readsBinary === true ? asStored : textFormOf);
 
 /** Lets clients read single keys: for `get`, and for their transactions. */
 export function serveKeys(serve: ServeMaps, host: DecorationHost, isRestricted: boolean): void {
@@ -52,13 +63,13 @@ const getService = (clock: Clock): ClientService => ({
     if (keys.length === 1 && decisions[0] !== 'allowed') throw decisions[0];
     return encodeKeys(keys.map((key, at) => (decisions[at] === 'allowed' ? key : withheldKey)));
   },
-  prepare(request) {
+  prepare(request, wait) {
     const keys = checkedKeyBytes(request);
     return (state) => {
       const { maps } = combinedState(state);
       const resultOf = ({ map, key }: KeyAddress): KeyResult =>
         map === withheldKey.map ? 'refused' : (maps.get(map, key) ?? 'absent');
-      return encodeResults(keys.map(resultOf), pageBytes);
+      return encodeResults(keys.map(resultOf), pageBytes, formFor(wait));
     };
   },
 });
@@ -80,11 +91,14 @@ const viewService = (clock: Clock): ClientService => ({
     );
     return { ...request, withheld, aheadBytes: 0 };
   },
-  prepare(given) {
+  prepare(given, wait) {
     const request = requestIn(given);
     return (state) => {
       const { maps } = combinedState(state);
-      return encodeViewAnswer({ version: maps.version, results: viewOf(maps, request), ahead: aheadOf(maps, request) });
+      return encodeViewAnswer(
+        { version: maps.version, results: viewOf(maps, request), ahead: aheadOf(maps, request) },
+        formFor(wait),
+      );
     };
   },
   screen: (bytes, given, screen) => screenView(bytes as Uint8Array, requestIn(given), screen),

@@ -14,6 +14,11 @@ const tags = ['absent', 'item', 'refused'] as const;
 
 export type KeyResult = Pick<MapItem, 'version' | 'value'> | 'absent' | 'refused';
 
+/** Converts a stored value to the form that a client reads. */
+export type ValueForm = (value: Uint8Array) => Uint8Array;
+
+export const asStored: ValueForm = (value) => value;
+
 export function encodeKeys(keys: readonly KeyAddress[]): Uint8Array {
   const writer = new KeyWriter();
   writer.u8(batchVersion);
@@ -25,15 +30,19 @@ export function decodeKeys(bytes: Uint8Array): readonly KeyAddress[] | undefined
   return bytes[0] === batchVersion ? readItems(bytes, 1, readKeysMax, (reader) => reader.key()) : undefined;
 }
 
-/** Encodes results until the answer has `bytesMax` bytes. */
-export function encodeResults(results: readonly KeyResult[], bytesMax: number): Uint8Array {
+/** Encodes results until the answer has `bytesMax` bytes. `formOf` converts each value for the client. */
+export function encodeResults(
+  results: readonly KeyResult[],
+  bytesMax: number,
+  formOf: ValueForm = asStored,
+): Uint8Array {
   const writer = new ByteWriter();
   for (const result of results) {
     if (writer.length >= bytesMax) break;
     writer.u8(tags.indexOf(typeof result === 'string' ? result : 'item'));
     if (typeof result === 'string') continue;
     writer.varint(result.version);
-    writer.block(result.value);
+    writer.block(formOf(result.value));
   }
   return writer.view();
 }

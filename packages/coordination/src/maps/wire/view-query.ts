@@ -8,7 +8,7 @@ import { bytesOf } from '../../state/entries/change-history.ts';
 import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/entries/map-batch.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
-import { readKeysMax } from './key-query.ts';
+import { asStored, readKeysMax, type ValueForm } from './key-query.ts';
 
 /** The maximum size of the items that one transaction of a client can read, in bytes. */
 export const readBytesMax: number = 8 * 1024 * 1024;
@@ -88,16 +88,16 @@ export function decodeView(bytes: unknown): ViewRequest | undefined {
   return readItems(bytes, 0, 1, readRequest)?.[0];
 }
 
-export function encodeViewAnswer({ version, results, ahead }: ViewAnswer): Uint8Array {
+export function encodeViewAnswer({ version, results, ahead }: ViewAnswer, formOf: ValueForm = asStored): Uint8Array {
   const writer = new KeyWriter();
   writer.varint(version);
-  writeList(writer, ahead);
+  writeList(writer, ahead, formOf);
   for (const result of results) {
     writer.u8(tags.indexOf(tagOf(result)));
     if (typeof result === 'string') continue;
     if ('refusal' in result) writeCodeUnits(writer, result.refusal);
-    else if ('items' in result) writeList(writer, result.items);
-    else writeContent(writer, result);
+    else if ('items' in result) writeList(writer, result.items, formOf);
+    else writeContent(writer, result, formOf);
   }
   return writer.view();
 }
@@ -125,21 +125,21 @@ function tagOf(result: ViewResult): (typeof tags)[number] {
   return 'refusal' in result ? 'refused' : 'items' in result ? (result.isSteady ? 'steadyRange' : 'range') : 'item';
 }
 
-function writeList(writer: KeyWriter, items: readonly MapItem[]): void {
+function writeList(writer: KeyWriter, items: readonly MapItem[], formOf: ValueForm): void {
   writer.varint(items.length);
   for (const item of items) {
     writer.key(item);
-    writeContent(writer, item);
+    writeContent(writer, item, formOf);
   }
 }
 
 const readList = (reader: KeyReader): readonly MapItem[] =>
   Array.from({ length: reader.count(1) }, () => Object.assign(reader.key(), readContent(reader)));
 
-function writeContent(writer: KeyWriter, { version, ttlMs = 0, value }: Content): void {
+function writeContent(writer: KeyWriter, { version, ttlMs = 0, value }: Content, formOf: ValueForm): void {
   writer.varint(version);
   writer.varint(Math.ceil(ttlMs));
-  writer.block(value);
+  writer.block(formOf(value));
 }
 
 function readContent(reader: KeyReader): Content {

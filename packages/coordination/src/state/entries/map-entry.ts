@@ -88,7 +88,7 @@ export const runsVersion = 8;
 export const kindsVersion = 9;
 /** The version that all supported releases read. Lower ones occur only in stored data, and in the batches of clients of 0.10. */
 export const floorVersion = 9;
-/** Version 10 adds the cluster's time to batches and ticks, and the cursor of a `PrefixDeletion`. Only members that all read it write it. */
+/** Version 10 adds the cluster's time to batches and ticks, the cursor of a `PrefixDeletion`, and binary values. Only members that all read it write it. */
 export const datesVersion = 10;
 /** Version 10 also has wider limits: more keys by default, and more data in the job of a handler. */
 export const wideLimitsVersion = 10;

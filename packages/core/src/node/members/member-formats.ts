@@ -1,8 +1,9 @@
+import { binaryVersion } from '../../bytes/binary-form.ts';
 import { isText } from '../../bytes/utf8.ts';
 import { TroubleCounter } from '../../communicator/trouble-counter.ts';
 import type { Format, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { InvalidError, UpgradeError } from '../../contracts/index.ts';
-import { formatNameBytesMax, formatsMax } from '../../internal/format-exchange.ts';
+import { formatNameBytesMax, formatsMax, noteBinaryUse } from '../../internal/format-exchange.ts';
 import {
   FormatExchange,
   formatsChannel,
@@ -50,6 +51,8 @@ export class MemberFormats {
    * cluster. Versions that those nodes stored would later make the real members look old.
    */
   keepsNotes: boolean;
+  /** Until `start`, the node's own declaration does not consider the standbys. */
+  #knowsStandbys = false;
 
   constructor(parts: NodeParts, versions: MemberVersions) {
     const { communicator, options, view } = parts;
@@ -79,6 +82,7 @@ export class MemberFormats {
     const revise = (): void => this.#exchange.revise(new Map(this.#stored.map((name) => [name, readByAll(name)])));
     await this.#memory.load();
     revise();
+    this.#knowsStandbys = true;
     return standbys.onChange(revise);
   }
 
@@ -90,6 +94,13 @@ export class MemberFormats {
     return member === this.#parts.view.self.id
       ? this.#exchange.own('version')
       : this.#declaredBy(member)?.get('version');
+  }
+
+  /** Returns true if all members and their standbys read the binary form of the default codec (H41). Call it only to write that form. */
+  allowsBinary(): boolean {
+    if (!this.#knowsStandbys || this.#readByAll(storageFormat.name) < binaryVersion) return false;
+    noteBinaryUse(this.#parts.options.standbys);
+    return true;
   }
 
   /**
@@ -130,7 +141,7 @@ export class MemberFormats {
     this.#readable.set(name, Math.max(version, this.#readable.get(name) ?? 1));
     this.#exchange.declare(name, this.#offered(name));
     const readBy = (member: NodeId): number => this.#versionOf(member, name) ?? 1;
-    const readByAll = (): number => Math.min(this.#exchange.own(name), ...this.#versions.started.map(readBy));
+    const readByAll = (): number => this.#readByAll(name);
     return {
       get readByAll() {
         return readByAll();
@@ -159,6 +170,10 @@ export class MemberFormats {
     const kept = this.keepsNotes ? [...declared].filter(([name]) => this.#stored.includes(name)) : [];
     this.#memory.keep(sender.id, new Map(kept));
     return isOwn;
+  }
+
+  #readByAll(name: string): number {
+    return Math.min(this.#exchange.own(name), ...this.#versions.started.map((id) => this.#versionOf(id, name) ?? 1));
   }
 
   /** Returns the version that this node would declare without standbys. */

@@ -1,0 +1,26 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { excessOf } from '../../state/entries/change-history.ts';
+import { valueBytesMax } from '../../state/entries/is-transaction.ts';
+import type { MapCall } from '../../state/entries/map-entry.ts';
+import { withTextValue } from '../../state/entries/value-forms.ts';
+import { excessiveChanges } from './outcome-errors.ts';
+
+const remedy =
+  'a value can be up to 1 MiB. Bytes count a third more while a member runs 0.10, or has formatVersionMax: 9';
+
+/** Returns the calls for a cluster that cannot store binary values yet. Throws an `InvalidError` if the longer text form exceeds a limit. */
+export function withTextValues(calls: readonly MapCall[]): readonly MapCall[] {
+  const converted = calls.map((call) => ({ ...call, operations: call.operations.map(withTextValue) }));
+  const operations = converted.flatMap((call) => call.operations);
+  const long = operations.find(({ value }) => value !== undefined && value.length > valueBytesMax);
+  if (long !== undefined)
+    throw new InvalidError(
+      `value of ${JSON.stringify(long.key)} in map ${long.map}`,
+      undefined,
+      remedy,
+      'has too many bytes',
+    );
+  const excess = excessOf(operations);
+  if (excess !== undefined) throw excessiveChanges(excess);
+  return converted;
+}

@@ -1,0 +1,62 @@
+// Goal: a map stores long byte arrays as they are, unless a member cannot read them, and each client gets values in a form that it reads (H41).
+// Method: members and clients on a virtual network. A client whose codec reads only JSON stands for a client of 0.10.
+import { type Codec, jsonCodec } from '@paxakos/core';
+import test from 'ava';
+import { mapUsers, startedCluster } from './client-cluster.ts';
+
+const bytesOf = (length: number): Uint8Array => new Uint8Array(length).map((_, at) => at * 7 + (at >>> 8));
+const isSame = (value: unknown, bytes: Uint8Array): boolean => Buffer.from(value as Uint8Array).equals(bytes);
+
+for (const [user, mapsOf] of Object.entries(mapUsers)) {
+  for (const [form, options, storedBytes] of [
+    ['as they are', {}, 30_000],
+    ['as base64 while a member reads only format 9', { formatVersionMax: 9 }, 40_000],
+  ] as const)
+    test(`H41: a ${user} stores bytes ${form}`, async (t) => {
+      const cluster = await startedCluster();
+      await cluster.clock.run(cluster.node('b').stop());
+      await cluster.start('b', options);
+      await cluster.clock.pass(2_000);
+      const maps = await mapsOf(cluster);
+      const bytes = bytesOf(30_000);
+      await cluster.clock.run(maps.config.set('k', bytes));
+      t.true(isSame((await cluster.clock.run(maps.config.get('k')))?.value, bytes));
+      const usage = await cluster.clock.run(maps.getLimits());
+      t.is(Math.floor(usage.bytes / 100) * 100, storedBytes);
+    });
+
+  test(`H41: a ${user} refuses only the value that is too long as base64, while the members read only format 9`, async (t) => {
+    const cluster = await startedCluster(7, { formatVersionMax: 9 });
+    const { config } = await mapsOf(cluster);
+    const calls = [config.set('long', bytesOf(900_000)), config.set('short', bytesOf(900))];
+    const [long, short] = await cluster.clock.run(Promise.allSettled(calls));
+    t.regex(String((long as PromiseRejectedResult).reason), /"long" in map config .* a third more/);
+    t.is(short?.status, 'fulfilled');
+  });
+}
+
+test('H41: a client that reads only JSON gets binary values through each kind of read', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const codec: Codec = {
+    encode: (value) => jsonCodec.encode(value),
+    decode: (bytes) => jsonCodec.decode(Buffer.from(JSON.stringify(JSON.parse(Buffer.from(bytes).toString())))),
+  };
+  const { maps } = await cluster.connect('old', 'c', { codec });
+  const bytes = bytesOf(1_000);
+  const { config } = (await cluster.connect('new', 'a')).maps;
+  await clock.run(Promise.all([config.set('k', bytes), config.set('l', bytes)]));
+  const watch = maps.config.watch('k')[Symbol.asyncIterator]();
+  const reads = async (): Promise<unknown[]> => [
+    (await maps.config.get('k'))?.value,
+    (await maps.config.getMany(['k', 'l']))[1]?.value,
+    (await maps.config.entries())[0]?.value,
+    (await maps.config.entries({ prefix: 'k', reverse: true }))[0]?.value,
+    await maps.transaction((all) => all.config.get('k')),
+    await maps.transaction((all) => all.config.entries({ prefix: 'l' })[0]?.value),
+    (await watch.next()).value?.value,
+    (await config.set('k', bytes).then(() => watch.next())).value?.value,
+  ];
+  for (const value of await clock.run(reads())) t.true(isSame(value, bytes));
+  await clock.run(Promise.resolve(watch.return?.()));
+});
