@@ -163,6 +163,26 @@ test('idempotency-keys sample: tells a killed attempt from a live one, and then 
   t.deepEqual(await folder.run('idempotency-keys'), ['receipt 1']);
 });
 
+test('typed replica sample: a class enqueues a declared job', async (t) => {
+  t.deepEqual(await (await folderWith(t, 'typed-replica')).run('typed-replica'), ['ada']);
+});
+
+test('cron jobs: the crontab line of three servers runs its script once', async (t) => {
+  const folder = await folderWith(t);
+  const guide = readFileSync(new URL('../../../../docs/guides/schedules.md', import.meta.url), 'utf8');
+  const [, line = ''] = /^0 3 \* \* \* cd \S+ && npx (.*)$/m.exec(guide) ?? [];
+  const options = "{ storage: 'data', maps: { cron: true }, stopOnSignals: true }";
+  folder.write('app.js', `await (await import('paxakos')).startReplica(${options}); console.log('ready');`);
+  const app = folder.start('app');
+  await app.prints(/^ready$/);
+  // Cron removes the backslash. The fixed date keeps the test the same at midnight.
+  const command = line.replace('\\%F', '%F -d 2030-01-01').replace('--data', '--timeout 1m --data');
+  const run = (): Promise<string> => folder.shell(`${command.replace('./report.sh', 'echo ran')} || echo exit $?`);
+  const outputs = await Promise.all([run(), run(), run()]);
+  t.deepEqual(outputs.map((output) => /^(ran|exit \d+)$/m.exec(output)?.[0]).sort(), ['exit 6', 'exit 6', 'ran']);
+  await pressCtrlC(t, app);
+});
+
 test('invoices sample: lists the next tick, and runs the triggered job once', async (t) => {
   const folder = await folderWith(t, 'invoices');
   const terminals = [folder.start('invoices'), folder.start('invoices')];
