@@ -48,7 +48,8 @@ section, #login, dialog { background: var(--card); border: 1px solid var(--line)
 dl { display: flex; flex-wrap: wrap; gap: 8px 36px; margin: 0; }
 dd { margin: 0; font-size: 20px; font-weight: 600; }
 dt, th { font-size: 12px; font-weight: 500; }
-.title { display: flex; align-items: center; gap: 8px; padding: 13px 18px 9px; }
+.title { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; padding: 13px 18px 9px; }
+.title form { display: flex; flex: 0 1 280px; margin-left: auto; }
 .title h2 { font-size: 15px; }
 .empty { padding: 0 18px 14px; }
 table { width: 100%; border-collapse: collapse; table-layout: fixed; }
@@ -88,7 +89,7 @@ a { color: var(--lead); text-underline-offset: 3px; }
 h2:focus-visible { outline: none; }
 :is(a, button, input) { scroll-margin-block: 80px; }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
-#view th:last-child, #schedules:has(.buttons) th:last-child { width: 190px; }
+#view:not(.runs) th:last-child, #schedules:has(.buttons) th:last-child { width: 190px; }
 #schedules:has(.buttons) th:is(:nth-child(1), :nth-child(4), :nth-child(5)) { width: 19%; }
 #schedules:has(.buttons) th:nth-child(2) { width: 12%; }
 #schedules:has(.buttons) th:nth-child(3) { width: 10%; }
@@ -96,12 +97,13 @@ h2:focus-visible { outline: none; }
 #jobs th:nth-child(5) { width: 28%; }
 #jobs:has(.buttons) th:last-child { width: 110px; }
 tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color-mix(in srgb, var(--page) 60%, var(--card)); }
-#view .title { flex-wrap: wrap; }
+.holder { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 10px; padding-block: 2px; font-weight: 400; }
 #view .title h2 { font-size: 18px; }
 #view .title .buttons { margin-left: auto; }
 .bar { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px 16px; padding: 4px 18px 12px; }
-.bar form { display: flex; flex: 0 1 340px; gap: 6px; }
-.bar nav { margin-right: auto; }
+.bar form { display: flex; flex: 1 1 230px; gap: 6px; }
+.bar form:only-child { max-width: 340px; }
+.bar nav { flex-basis: 100%; }
 .back { padding: 13px 18px 0; }
 .pager { padding-top: 12px; border-top: 1px solid var(--line); }
 .tab { padding: 6px 12px; border-radius: 8px; color: var(--soft); font-weight: 600; text-decoration: none; }
@@ -109,8 +111,9 @@ tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color
 .tab[aria-current] { box-shadow: inset 0 -2px var(--lead); }
 #view.jobs th:nth-child(2) { width: 20%; }
 #view.jobs th:nth-child(3), #view.map th:nth-child(3) { width: 9%; }
-#view.map th:nth-child(4) { width: 15%; }
-.date { font-size: 12px; }
+#view.map th:nth-child(4), #view.runs th:nth-child(3) { width: 15%; }
+#view.runs th:nth-child(2) { width: 20%; }
+.date { font-size: 12px; font-weight: 400; }
 .key, pre { white-space: pre-wrap; }
 td button.key { padding: 0; border: 0; background: none; font-size: inherit; text-align: left; user-select: text; }
 td button.link { padding: 0; border: 0; background: none; font-weight: 400; text-align: left; text-decoration: underline; white-space: normal; }
@@ -152,12 +155,16 @@ textarea { font: 13px/1.45 ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', mo
   #members td:nth-child(n + 4)::before { content: attr(data-label); }
   #schedules td:not(:first-child) { grid-column: span 3; }
   #schedules td[data-label='Actions']:last-child { grid-column: 1 / -1; }
-  #view td:nth-child(3), #view.jobs td:nth-child(2), #view.map td:nth-child(4) { grid-column: span 3; }
+  #view td:nth-child(3), #view:not(.map) td:nth-child(2), #view.map td:nth-child(4) { grid-column: span 3; }
   td[data-label='Actions']:not(:first-child)::before { content: none; }
   td:empty { display: none; }
-  td .buttons button { padding: 7px 14px; }
+  td :is(.buttons, .holder) button { padding: 7px 14px; }
   tr.detail { padding-top: 0; border: 0; }
-  .bar form { flex-grow: 1; }
+  .bar form:only-child, .title form { flex-grow: 1; max-width: none; }
+  #toast .alert { flex-wrap: wrap; justify-content: flex-end; gap: 4px 12px; font-weight: 400; }
+  #toast button { padding: 7px 14px; }
+  tr.open td[data-label='Error']:has(.brief) { display: none; }
+  .detail pre { text-indent: 6ch hanging each-line; }
   .tab { padding-inline: 8px; }
   input, textarea { font-size: 16px; }
   .problem, .detail dl { grid-template-columns: minmax(0, 1fr); }

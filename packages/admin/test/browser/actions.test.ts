@@ -6,7 +6,7 @@ import { launchBrowser, openPage, type Page } from '@paxakos/browser';
 import { livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { answerWith, ask, token } from '../admin-cluster.ts';
-import { afterLogin, saveScreenshots, see } from './page-helpers.ts';
+import { afterLogin, fitsWidth, saveScreenshots, see } from './page-helpers.ts';
 
 /** Other dashboards have broken on names with these characters. */
 const [kind, key] = ['<b>mail</b>/eu+1 & #2', '<img src=x>/a%2F+b?c#d'];
@@ -48,7 +48,6 @@ const focused = (page: Page) =>
   page.evaluate<string>("document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent");
 const focusReaches = (page: Page, name: string) =>
   until(`the focus on ${name}`, async () => (await focused(page)) === name);
-const fitsWidth = (page: Page) => page.evaluate('document.documentElement.scrollWidth <= innerWidth');
 
 async function tabTo(page: Page, name: string, direction = 'Tab') {
   for (let presses = 0; presses < 20; presses += 1) {
@@ -64,7 +63,7 @@ async function enter(page: Page, name: string, direction?: string) {
 }
 
 test.serial('page: lists jobs by state and in pages, and retries, cancels and pauses them', async (t) => {
-  const { counts, exists, logged, page, press, problems, setKey } = await openShop(t, 60);
+  const { counts, exists, log, logged, page, press, problems, setKey } = await openShop(t, 60);
   await saveScreenshots(page, 'unlocked');
   await page.getByRole('link', { name: `Show the failed jobs of ${kind}` }).click();
   await press(key);
@@ -112,8 +111,10 @@ test.serial('page: lists jobs by state and in pages, and retries, cancels and pa
   await page.getByRole('link', { name: 'Waiting' }).click();
   await see(page, '#view tbody', /^laterwaiting due in/);
   for (const action of ['pause', 'resume']) await logged(`jobs ${action} (kind "${kind}"): done`);
-  await logged(`jobs retry (kind "${kind}", key "${key}"): done (isChanged true)`);
-  await logged(`jobs cancel (kind "${kind}", key "order-1030", state "failed"): done`);
+  await logged(`jobs retry (kind "${kind}", key "${key}", if `);
+  t.regex(log(), /jobs retry \(.*, if \d+\): done \(isChanged true\)/);
+  await logged(`jobs cancel (kind "${kind}", key "order-1030", state "failed", if `);
+  t.regex(log(), /"order-1030", state "failed", if \d+\): done/);
   await logged(`jobs retry-all (kind "${kind}"): done (count 58)`);
   t.deepEqual(problems(), []);
 });

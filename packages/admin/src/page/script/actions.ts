@@ -1,42 +1,52 @@
 // The buttons that act without a confirmation, and the toast that reports the outcome of an action.
+import { type Alert, alertOf } from './action-alert.ts';
 import { button, byId, h, keyed } from './elements.ts';
-import { type Outcome, outcomeOf, textOf } from './failure.ts';
+import { type Outcome, outcomeOf } from './failure.ts';
 import { page } from './page-state.ts';
 import { refill } from './patch.ts';
 import { post } from './requests.ts';
 import { sentence } from './texts.ts';
 
 let toastTimer: number | undefined;
+let shown: { readonly action: string; readonly outcome: Outcome<string> } | undefined;
 
 export function clearToast(): void {
   clearTimeout(toastTimer);
+  shown = undefined;
   refill(byId('toast'));
 }
 
-/** Shows the outcome of an action. A success disappears after 8 s. A failure stays until it is dismissed, or the next action ends. */
-export function showToast({ failure, value }: Outcome<string>): void {
+/**
+ * Shows the outcome of an action. A success disappears after 8 s, and so does a request that an outage has refused, once that outage is over. Any
+ * other failure stays until it is dismissed, or the next action ends.
+ */
+export function showToast(action: string, outcome: Outcome<string>): void {
   clearTimeout(toastTimer);
-  const alert = failure
-    ? h('div.alert.bad', h('span', textOf(failure)), button('Dismiss', '', clearToast, 'plain'))
-    : h('div.alert.good', h('span', value));
-  refill(byId('toast'), alert);
-  if (!failure) toastTimer = setTimeout(clearToast, 8_000);
+  shown = { action, outcome };
+  const { failure, value } = outcome;
+  const { text, tone }: Alert = failure ? alertOf(action, failure) : { tone: 'good', text: value };
+  refill(byId('toast'), h(`div.alert.${tone}`, h('span', text), failure && button('Dismiss', '', clearToast, 'plain')));
+  if (tone !== 'bad' && failure?.effect !== 'unknown') toastTimer = setTimeout(clearToast, 8_000);
+}
+
+export function refreshToast(): void {
+  if (shown?.outcome.failure) showToast(shown.action, shown.outcome);
 }
 
 const pending = new Set<string>();
 
 /** `work` resolves to the sentence that reports the success. */
 export function actionButton(label: string, subject: string, work: () => Promise<string>): HTMLElement {
-  const id = `${label} ${subject}`;
+  const action = `${label.toLowerCase()} ${subject}`;
   async function act(): Promise<void> {
-    pending.add(id);
+    pending.add(action);
     page.render();
-    showToast(await outcomeOf(work()));
+    showToast(action, await outcomeOf(work()));
     await page.refresh();
-    pending.delete(id);
+    pending.delete(action);
     page.render();
   }
-  return button(label, subject, act, '', pending.has(id));
+  return button(label, subject, act, '', pending.has(action));
 }
 
 export function pauseButton(

@@ -1,23 +1,47 @@
 // The headline, and the cards of the members, their processes and their problems.
-import type { ClusterStatus, MemberStatus, Overview, ProcessStatus } from '../../answers.ts';
+import type { ClusterStatus, MemberStatus, Overview, Problem, ProcessStatus } from '../../answers.ts';
 import { type Content, chip, h, link, rowOf, set, soft, type Tone, table } from './elements.ts';
 import { canAct } from './page-state.ts';
 import { fill } from './patch.ts';
-import { number, sentence, span, visible } from './texts.ts';
+import { counted, number, sentence, sentences, span, visible } from './texts.ts';
 import { currentView } from './view.ts';
 
-/** The headlines for problems with work. Each turns the summary yellow, even if all members are healthy. */
-const stuckTitles: Readonly<Record<string, string>> = {
+/** Headlines that are more specific than the default. Each problem turns the summary yellow, whether or not it is listed here. */
+const problemTitles: Readonly<Record<string, string>> = {
   jobsFailed: 'Jobs have failed',
   jobsHanging: 'Work is stuck',
   jobsPaused: 'Jobs are paused',
   jobsReplaced: 'Work is stuck',
   runsAbandoned: 'Work is stuck',
+  runsFailing: 'A schedule keeps failing',
+  runsHanging: 'Work is stuck',
   workOverdue: 'Work is stuck',
 };
 
+interface ReportedProblem extends Problem {
+  /** The further members that report a problem with this code. */
+  readonly others: string[];
+}
+
+/** Returns what `health()` reports on the members that answer, with the answering node first. That is also what `paxakos status` prints. */
+function problemsOf({ members, node, problems }: ClusterStatus): readonly ReportedProblem[] {
+  const own = members.find(({ id }) => id === node)?.problems ?? problems;
+  const all: ReportedProblem[] = own.map((problem) => ({ ...problem, others: [] }));
+  for (const peer of members.filter(({ id, isReachable }) => id !== node && isReachable)) {
+    const earlier = [...all];
+    for (const problem of peer.problems) {
+      const others = earlier.find(({ code }) => code === problem.code)?.others;
+      if (others === undefined) all.push({ ...problem, message: `${peer.id}: ${problem.message}`, others: [] });
+      else if (!others.includes(peer.id)) others.push(peer.id);
+    }
+  }
+  return all;
+}
+
 function headlineOf(cluster: ClusterStatus): [tone: Tone, title: string, detail: string] {
-  const { canLose, clusterId, hasMajority, members, node, problems } = cluster;
+  const { canLose, clusterId, hasMajority, members, node } = cluster;
+  const failure = cluster.problems.find(({ code }) => code === 'failed');
+  if (failure !== undefined) return ['bad', `Member ${node} has failed`, `${sentence(failure.message)}.`];
   if (clusterId === null)
     return ['warn', 'Waiting for the cluster', `Node ${node} has not formed or joined a cluster yet.`];
   if (!hasMajority) {
@@ -27,9 +51,14 @@ function headlineOf(cluster: ClusterStatus): [tone: Tone, title: string, detail:
   const margin = `Can lose ${canLose} more member${canLose === 1 ? '' : 's'}`;
   if (!members.every(({ isCaughtUp, isVoting, role }) => isCaughtUp && (isVoting || role === 'learner')))
     return ['warn', margin, 'The cluster works, but not all members are ready.'];
-  for (const { code, message } of problems) {
-    const title = stuckTitles[code];
-    if (title) return ['warn', title, `All members run, but ${message}.${members.length > 1 ? ` ${margin}.` : ''}`];
+  const [problem, ...further] = problemsOf(cluster);
+  if (problem !== undefined) {
+    const facts = [
+      `all members run, but ${problem.message}`,
+      further.length > 0 && `the overview lists ${counted(further.length, 'further problem')}`,
+      members.length > 1 && margin,
+    ];
+    return ['warn', problemTitles[problem.code] ?? 'Needs attention', sentences(facts)];
   }
   if (members.length > 1) return ['good', margin, 'All members run and have caught up.'];
   const detail = 'Its only member is up. Take backups, because no other machine has its data.';
@@ -75,7 +104,7 @@ function showMembers({ members }: ClusterStatus): void {
     rowOf(labels, [
       [member.id, ' ', member.role !== 'follower' && chip(member.role, member.role === 'leader' ? 'lead' : '')],
       stateOf(member),
-      member.address === null ? soft('–') : h('code.soft', member.address),
+      member.address === null ? h('span.none', '–') : h('code.soft', member.address),
       number(member.appliedRound),
       number(member.lagRounds),
       member.canStop ? 'yes' : 'no',
@@ -107,17 +136,18 @@ function showProcesses({ members }: ClusterStatus): void {
   fill('processes', '', rows.length > 0 && [titleOf('Processes'), table(labels, rows)]);
 }
 
-const problemRow = (mark: HTMLElement, message?: string, remedy?: string): HTMLElement =>
-  h('div.problem', mark, h('div', h('p', message), remedy && h('p.soft', `${sentence(remedy)}.`)));
+const problemRow = (
+  mark: HTMLElement,
+  message?: string,
+  ...notes: readonly (string | false | undefined)[]
+): HTMLElement =>
+  h('div.problem', mark, h('div', h('p', message), notes.some(Boolean) && h('p.soft', sentences(notes))));
 
 function showProblems(cluster: ClusterStatus): void {
-  const ofPeers = cluster.members
-    .filter(({ id, isReachable }) => id !== cluster.node && isReachable)
-    .flatMap(({ id, problems }) => problems.map((problem) => ({ ...problem, message: `${id}: ${problem.message}` })))
-    .filter(({ code }) => !cluster.problems.some((own) => own.code === code));
-  const rows = [...cluster.problems, ...ofPeers].map(({ code, message, remedy }) =>
-    problemRow(chip(code, ['failed', 'noMajority'].includes(code) ? 'bad' : 'warn'), message, remedy),
-  );
+  const rows = problemsOf(cluster).map(({ code, message, others, remedy }) => {
+    const mark = chip(code, ['failed', 'noMajority'].includes(code) ? 'bad' : 'warn');
+    return problemRow(mark, message, remedy, others.length > 0 && `also reported by ${others.join(', ')}`);
+  });
   fill('problems', '', rows.length > 0 && [titleOf('Problems'), rows]);
 }
 

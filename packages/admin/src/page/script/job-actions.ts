@@ -1,20 +1,27 @@
 // The buttons that retry, run, cancel and pause jobs.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
-import type { JobBatchAnswer, JobChangeAnswer } from '../../answers.ts';
+import type { JobAnswer, JobBatchAnswer, JobChangeAnswer } from '../../answers.ts';
 import { actionButton, pauseButton } from './actions.ts';
-import { button, type Content, h } from './elements.ts';
+import { block, button, type Content, h } from './elements.ts';
 import { type Failure, refusal } from './failure.ts';
+import { jsonOf } from './json-text.ts';
+import { memberTime } from './member-clock.ts';
 import { ask, isOpen, type Question, showQuestion } from './question.ts';
-import { post } from './requests.ts';
+import { get, post } from './requests.ts';
 import { counted, number, quoted, sentence } from './texts.ts';
 
-/** The tolerated clock skew, in milliseconds. A date that has just passed in the browser may still be in the future for the cluster. */
+/** The tolerated clock skew, in milliseconds. A date that has just passed for this member may still be in the future for the cluster. */
 const skewMsMax = 60_000;
 
 /** Warns that cancelling the first job of a group releases the jobs behind it. */
-function releaseWarning(count: number | undefined, where: string, isPaused: boolean | undefined): Content {
+function releaseWarning(
+  count: number | undefined,
+  where: string,
+  isPaused: boolean | undefined,
+  verb = 'will',
+): Content {
   if (!count) return undefined;
-  const start = isPaused ? 'will start once the kind is resumed' : 'will then start';
+  const start = isPaused ? `${verb} start once the kind is resumed` : `${verb} then start`;
   const remedy = 'To drop them instead, first run "paxakos jobs cancel KIND --group GROUP --state waiting".';
   return h(
     'p.alert.warn',
@@ -27,17 +34,23 @@ export function kindButton({ isPaused, kind }: Pick<JobKindStatus, 'isPaused' | 
   return pauseButton(isPaused, `the kind ${quoted(kind)}`, 'jobs', { kind }, done);
 }
 
+/** The failed jobs that the page has listed: those whose keys begin with `prefix`, at the time of `latestVersion`. */
+export interface Selection {
+  readonly prefix: string;
+  readonly latestVersion: number;
+}
+
 /** Each request continues after the last key, so a job that fails again at once is not retried twice. */
-async function changeAll(verb: 'retry' | 'cancel', kind: string, own: Question): Promise<string> {
+async function changeAll(verb: 'retry' | 'cancel', fields: object, own: Question): Promise<string> {
   let [count, refusedCount] = [0, 0];
   let after: string | null = '';
   let reason: string | undefined;
   const total = (): string =>
     `${counted(count, 'failed job')} ${verb === 'retry' ? 'will run again' : `${count === 1 ? 'is' : 'are'} cancelled`}`;
   while (after !== null && !own.isStopped && isOpen(own)) {
-    const batch: JobBatchAnswer = await post<JobBatchAnswer>(`jobs/${verb}-all`, { kind, after }).catch(
+    const batch: JobBatchAnswer = await post<JobBatchAnswer>(`jobs/${verb}-all`, { ...fields, after }).catch(
       (error: Failure) => {
-        throw count === 0 ? error : Object.assign(error, { message: `${total()}, but then: ${error.message}` });
+        throw count === 0 ? error : Object.assign(error, { done: total() });
       },
     );
     count += batch.count;
@@ -50,22 +63,32 @@ async function changeAll(verb: 'retry' | 'cancel', kind: string, own: Question):
   return `${total()}.${after === null ? '' : ' You have stopped before the others.'}`;
 }
 
-export function allButtons(status: Pick<JobKindStatus, 'blocked' | 'failed' | 'isPaused' | 'kind'>): Content {
-  const { blocked, failed, isPaused, kind } = status;
-  const subject = `failed jobs of ${quoted(kind)}`;
+export function allButtons(
+  { blocked, failed, isPaused, kind }: Pick<JobKindStatus, 'blocked' | 'failed' | 'isPaused' | 'kind'>,
+  { latestVersion, prefix }: Selection,
+  isEmpty: boolean,
+): Content {
+  const subject = `failed jobs of ${quoted(kind)}${prefix && ` that begin with ${quoted(prefix)}`}`;
   function allButton(verb: 'retry' | 'cancel', tone: '' | 'bad', effect: string): HTMLElement {
     const label = `${sentence(verb)} all`;
-    const text = `The kind has ${counted(failed, 'failed job')} now, and more may fail meanwhile. ${effect}`;
+    const later = verb === 'cancel' ? 'Jobs that fail or change from now on are spared.' : 'More may fail meanwhile.';
+    const text = `The kind has ${counted(failed, 'failed job')}${prefix && ' in total'}. ${effect} ${later}`;
+    const fields = { kind, ...(prefix && { prefix }), ...(verb === 'cancel' && { versionMax: latestVersion }) };
+    const where = prefix ? 'the failed jobs of the whole kind' : 'them in their groups';
     const onPress = (): void =>
       ask({
         title: `${label} ${subject}?`,
-        body: () => [h('p', text), verb === 'cancel' && releaseWarning(blocked, 'them in their groups', isPaused)],
+        action: `${verb} all ${subject}`,
+        body: () => [
+          h('p', text),
+          verb === 'cancel' && releaseWarning(blocked, where, isPaused, prefix ? 'may' : 'will'),
+        ],
         verb: label,
         tone,
         canStop: true,
-        work: (own) => changeAll(verb, kind, own),
+        work: (own) => changeAll(verb, fields, own),
       });
-    return button(label, subject, onPress, tone, failed === 0);
+    return button(label, subject, onPress, tone, isEmpty);
   }
   return [
     allButton('retry', '', 'Each begins again with its first attempt.'),
@@ -73,30 +96,50 @@ export function allButtons(status: Pick<JobKindStatus, 'blocked' | 'failed' | 'i
   ];
 }
 
-export function jobButtons(job: JobStatus, isPaused: boolean | undefined): Content {
-  const { at, blocked, group = '', key, kind, last, state } = job;
+/** Cancels only the version that the dialog shows. If the job has changed, the dialog shows the new version, and asks again. */
+function cancelJob(job: JobStatus, isPaused: boolean | undefined): void {
+  const { key, kind } = job;
   const subject = `the job ${quoted(key)}`;
-  async function change(verb: string, fields: object, done: string): Promise<string> {
-    const { isChanged } = await post<JobChangeAnswer>(`jobs/${verb}`, { kind, key, ...fields });
-    if (isChanged) return `${sentence(subject)} ${done}`;
-    const reason = verb === 'run-now' ? 'waits for no date or backoff any more' : `is no longer in the state ${state}`;
-    throw refusal(`${subject} ${reason}, so nothing has changed`, 'look at it again');
+  let shown = job;
+  function body(): Content {
+    const { blocked, data, group = '', state } = shown;
+    const effect = `is deleted with its data${state === 'running' ? ', and its run is aborted' : ''}`;
+    return [
+      h('p', `This ${state} job of ${quoted(kind)} ${effect}. This cannot be undone.`),
+      data !== undefined && block(jsonOf(data)),
+      releaseWarning(blocked, `it in the group ${quoted(group)}`, isPaused),
+    ];
   }
-  const effect = `is deleted with its data${state === 'running' ? ', and its run is aborted' : ''}`;
-  const cancel = (): void =>
-    ask({
-      title: `Cancel ${subject}?`,
-      body: () => [
-        h('p', `This ${state} job of ${quoted(kind)} ${effect}. This cannot be undone.`),
-        releaseWarning(blocked, `it in the group ${quoted(group)}`, isPaused),
-      ],
-      verb: 'Cancel the job',
-      tone: 'bad',
-      work: () => change('cancel', { state }, 'is cancelled.'),
+  async function work(own: Question): Promise<string> {
+    const { isChanged } = await post<JobChangeAnswer>('jobs/cancel', {
+      kind,
+      key,
+      state: shown.state,
+      if: shown.version,
     });
+    if (isChanged) return `${sentence(subject)} is cancelled.`;
+    const { job: newer } = await get<JobAnswer>('jobs/get', { kind, key });
+    if (newer === null) return `${sentence(subject)} is already gone: it has succeeded, or was cancelled.`;
+    shown = newer;
+    own.verb = 'Cancel the changed job';
+    throw refusal('this job is not cancelled, because it was planned anew or has changed meanwhile', 'check it above');
+  }
+  ask({ title: `Cancel ${subject}?`, action: `cancel ${subject}`, body, verb: 'Cancel the job', tone: 'bad', work });
+}
+
+export function jobButtons(job: JobStatus, isPaused: boolean | undefined): Content {
+  const { at, group = '', key, kind, last, state, version } = job;
+  const subject = `the job ${quoted(key)}`;
+  async function change(verb: 'retry' | 'run-now', done: string): Promise<string> {
+    const { isChanged } = await post<JobChangeAnswer>(`jobs/${verb}`, { kind, key, if: version });
+    if (isChanged) return `${sentence(subject)} ${done}`;
+    const reason = verb === 'run-now' ? 'has changed or become due' : 'has changed';
+    throw refusal(`${subject} ${reason} meanwhile, so this request has done nothing`, 'look at it again');
+  }
   const runNow = (): void =>
     ask({
       title: `Run ${subject} now?`,
+      action: `run ${subject} now`,
       body: () => [
         h(
           'p',
@@ -108,12 +151,12 @@ export function jobButtons(job: JobStatus, isPaused: boolean | undefined): Conte
         isPaused && h('p', 'The kind is paused, so the job starts once the kind is resumed.'),
       ],
       verb: 'Run it now',
-      work: () => change('run-now', {}, 'is due now.'),
+      work: () => change('run-now', 'is due now.'),
     });
-  const isDelayed = state === 'waiting' && at !== null && Date.parse(at) > Date.now() - skewMsMax;
+  const isDelayed = state === 'waiting' && at !== null && Date.parse(at) > memberTime() - skewMsMax;
   return [
     isDelayed && button('Run now', subject, runNow),
-    state === 'failed' && actionButton('Retry', subject, () => change('retry', {}, 'will run again.')),
-    button('Cancel', subject, cancel, 'bad'),
+    state === 'failed' && actionButton('Retry', subject, () => change('retry', 'will run again.')),
+    button('Cancel', subject, () => cancelJob(job, isPaused), 'bad'),
   ];
 }

@@ -1,20 +1,23 @@
 // Lists the jobs of a kind that are in one state, or the jobs of one group in their order.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
 import type { JobAnswer, JobKindsAnswer, JobsAnswer } from '../../answers.ts';
+import { detailRow, errorBlock } from './details.ts';
 import { block, button, byId, type Content, chip, h, keyed, link, rowOf, set, soft } from './elements.ts';
 import { focusOn } from './focus.ts';
-import { allButtons, jobButtons, kindButton } from './job-actions.ts';
+import { allButtons, jobButtons, kindButton, type Selection } from './job-actions.ts';
+import { pageLength, prefixForm, searchForm } from './list-controls.ts';
+import { memberTime } from './member-clock.ts';
 import { page } from './page-state.ts';
 import { get } from './requests.ts';
-import { counted, listed, number, oneLine, runningOn, sentence, timeOf } from './texts.ts';
-import { goToPage, type Listing, type Loaded, pageLength, refreshView, searchForm, type View } from './view.ts';
+import { ago, counted, listed, number, oneLine, quoted, runningOn, sentence, timeOf } from './texts.ts';
+import { goToPage, type Listing, type Loaded, refreshView, type View } from './view.ts';
 
 export const jobStates = ['failed', 'running', 'waiting'] as const;
 export type JobState = (typeof jobStates)[number];
 
 const labels = ['Key', 'State', 'Attempts', 'Error', 'Actions'];
 
-/** A job that does not exist. It has its other fields if the page has seen it before. */
+/** A job that does not exist. If the page has seen it before, it keeps its data, but not its errors: it may have succeeded. */
 type GoneJob = Partial<Omit<JobStatus, 'state'>> & { readonly key: string; readonly state: 'gone' };
 type ShownJob = JobStatus | GoneJob;
 type KindCounts = Pick<JobKindStatus, 'kind' | JobState> & Partial<JobKindStatus>;
@@ -22,6 +25,9 @@ type KindCounts = Pick<JobKindStatus, 'kind' | JobState> & Partial<JobKindStatus
 interface JobsView extends View<JobStatus> {
   readonly state: JobState;
   status: KindCounts | undefined;
+  /** What the operator has typed, and what the loaded list has used. */
+  prefix: string;
+  selection?: Selection;
   /** If set, the view lists this group and ignores `state`. A group often names a person, so it is kept out of the URL. */
   group?: string | undefined;
   /** The key of the job whose details are shown, and that job once it is loaded. */
@@ -29,13 +35,15 @@ interface JobsView extends View<JobStatus> {
   open?: ShownJob | undefined;
 }
 
-/** The view keeps the counts of `former` until it has loaded its own, so that the tabs do not flicker. */
+/** The view keeps the search of `former`. It also keeps the counts until it has loaded its own, so that the tabs do not flicker. */
 export function jobsView(kind: string, state: string | null, former: View | undefined): View {
+  const sameKind = former?.type === 'jobs' && former.name === kind ? (former as JobsView) : undefined;
   const view: JobsView = {
     type: 'jobs',
     name: kind,
     state: jobStates.find((each) => each === state) ?? 'failed',
-    status: former?.type === 'jobs' && former.name === kind ? (former as JobsView).status : undefined,
+    status: sameKind?.status,
+    prefix: sameKind?.prefix ?? '',
     cursors: [],
     load: () => loadJobs(view),
     show: () => showJobs(view),
@@ -43,18 +51,29 @@ export function jobsView(kind: string, state: string | null, former: View | unde
   return view;
 }
 
-async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsView, 'open' | 'status'>> {
+async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsView, 'open' | 'selection' | 'status'>> {
   const { cursors, group, name: kind, openKey: key } = view;
   const state = group === undefined ? view.state : undefined;
-  const [{ hasMore, jobs }, { kinds }] = await Promise.all([
-    get<JobsAnswer>('jobs/list', { kind, state, group, after: cursors.at(-1), limit: pageLength }),
+  const prefix = group === undefined ? view.prefix : '';
+  const [{ hasMore, jobs, latestVersion }, { kinds }] = await Promise.all([
+    get<JobsAnswer>('jobs/list', {
+      kind,
+      state,
+      group,
+      prefix: prefix || undefined,
+      after: cursors.at(-1),
+      limit: pageLength,
+    }),
     get<JobKindsAnswer>('jobs'),
   ]);
   const status = kinds.find((each) => each.kind === kind) ?? { kind, failed: 0, running: 0, waiting: 0 };
-  if (key === undefined) return { hasMore, items: jobs, status, open: undefined };
+  const loaded = { hasMore, items: jobs, status, selection: { prefix, latestVersion } };
+  if (key === undefined) return { ...loaded, open: undefined };
   // The expanded job stays visible after it leaves the list, so that an operator can finish reading it, and sees the result of a retry.
   const open = jobs.find((job) => job.key === key) ?? (await get<JobAnswer>('jobs/get', { kind, key })).job;
-  return { hasMore, items: jobs, status, open: open ?? { ...view.open, key, state: 'gone' } };
+  if (open !== null) return { ...loaded, open };
+  const { attempt: _attempt, ...seen } = view.open ?? {};
+  return { ...loaded, open: { ...seen, key, state: 'gone', at: null, error: null, last: null } };
 }
 
 function stateOf(job: ShownJob): Content {
@@ -62,20 +81,18 @@ function stateOf(job: ShownJob): Content {
   const { at, group, last, running, state } = job;
   if (running) return [chip('running', 'lead'), soft(runningOn(running))];
   // A job of a group may have reached its date, and still wait for the jobs ahead of it.
-  const isQueued = group !== undefined && last === null && (at === null || Date.parse(at) <= Date.now());
+  const isQueued = group !== undefined && last === null && (at === null || Date.parse(at) <= memberTime());
   if (state === 'waiting' && isQueued) return [chip(state), soft(' in its group')];
   if (state !== 'failed') return [chip(state), soft(` due ${at === null ? 'now' : timeOf(at)}`)];
   const endedAt = last && new Date(Date.parse(last.startedAt) + (last.durationMs ?? 0)).toISOString();
-  return [chip('failed', 'bad'), endedAt && soft(` ${timeOf(endedAt)}`)];
+  return [chip('failed', 'bad'), endedAt && soft(` ${ago(endedAt)}`)];
 }
 
 const errorOf = ({ error, last }: ShownJob): string | null | undefined => error ?? last?.error;
 
 function detailOf(job: ShownJob): HTMLElement {
   const { at, data, group, last } = job;
-  const error = errorOf(job);
-  const frames = last?.stack?.split('\n').map((frame) => `    ${frame}`) ?? [];
-  const facts: Record<string, Content> = {
+  return detailRow(job.key, labels.length, {
     Group: group,
     Due: at,
     'Last attempt':
@@ -86,13 +103,9 @@ function detailOf(job: ShownJob): HTMLElement {
         `started ${last.startedAt}`,
         last.durationMs !== null && `${number(last.durationMs)} ms`,
       ]),
-    Error: error && block([error, ...frames].join('\n')),
+    Error: errorBlock(errorOf(job), last?.stack),
     Data: data === undefined ? soft('none') : block(JSON.stringify(data, null, 2)),
-  };
-  const entries = Object.entries(facts).map(
-    ([label, content]) => content && [keyed(label, h('dt', label)), keyed(label, h('dd', content))],
-  );
-  return keyed(`detail ${job.key}`, h('tr.detail', set(h('td', h('dl', entries)), { colspan: labels.length })));
+  });
 }
 
 function openJob(view: JobsView, openKey?: string, open?: ShownJob): Promise<void> {
@@ -124,7 +137,7 @@ function rowsOf(view: JobsView, job: ShownJob): HTMLElement[] {
     [keyed('name', set(toggle, { 'aria-expanded': isOpen })), groupOf(view, job)],
     [stateOf(job), job.state !== 'gone' && job.blocked && h('div.soft', `holds back ${counted(job.blocked, 'job')}`)],
     job.attempt,
-    error && h('span.brief', oneLine(error)),
+    error && h('span.brief', job.state !== 'failed' && soft('earlier attempt: '), oneLine(error)),
     h('div.buttons', job.state !== 'gone' && jobButtons(job, view.status?.isPaused)),
   ]);
   keyed(`job ${job.key}`, row).classList.toggle('open', isOpen);
@@ -137,7 +150,7 @@ async function findJob(view: JobsView, key: string): Promise<void> {
 }
 
 function barOf(view: JobsView): HTMLElement {
-  const { group, name: kind, state, status } = view;
+  const { group, name: kind, prefix, state, status } = view;
   if (group !== undefined) {
     const back = button('All jobs', 'of the kind', () => listGroup(view, undefined), 'plain');
     return h(
@@ -151,9 +164,14 @@ function barOf(view: JobsView): HTMLElement {
       class: 'tab',
       'aria-current': each === state ? 'page' : undefined,
     });
+  function search(text: string): Promise<void> {
+    Object.assign(view, { prefix: text, openKey: undefined, open: undefined });
+    return goToPage(view, []);
+  }
   return h(
     'div.bar',
     set(h('nav.buttons', jobStates.map(tab)), { 'aria-label': 'States' }),
+    prefixForm('Keys that begin with', prefix, search),
     searchForm('Exact key of a job', (key) => findJob(view, key), h('button.plain', 'Find')),
     searchForm('Exact name of a group', (name) => name && listGroup(view, name), h('button.plain', 'List')),
   );
@@ -166,7 +184,9 @@ function withOpenJob({ group, items = [], open }: JobsView): readonly ShownJob[]
 }
 
 function showJobs(view: JobsView): Listing {
-  const { group, name: kind, state, status } = view;
+  const { group, items, name: kind, selection, state, status } = view;
+  const hasAllButtons = state === 'failed' && group === undefined && selection !== undefined;
+  const search = selection?.prefix ? ` that begins with ${quoted(selection.prefix)}` : '';
   const waiting = (['due', 'delayed', 'blocked'] as const).map((name) => {
     const count = status?.[name];
     return count !== undefined && `${number(count)} ${name}`;
@@ -177,12 +197,12 @@ function showJobs(view: JobsView): Listing {
     status?.isOverdue && chip('overdue', 'bad'),
     status?.isPaused && chip('paused', 'warn'),
     keyed('waiting', soft(listed(waiting))),
-    status && h('div.buttons', kindButton(status), state === 'failed' && group === undefined && allButtons(status)),
+    status && h('div.buttons', kindButton(status), hasAllButtons && allButtons(status, selection, items?.length === 0)),
   );
   return {
     head: [title, barOf(view)],
     labels,
     rows: withOpenJob(view).flatMap((job) => rowsOf(view, job)),
-    empty: group === undefined ? `This kind has no ${state} job.` : 'This group has no job.',
+    empty: group === undefined ? `This kind has no ${state} job${search}.` : 'This group has no job.',
   };
 }

@@ -1,17 +1,20 @@
 // The script of the status page, which runs in the browser. The build bundles this folder into the string of `../page-script.ts`. This file
 // polls the overview, and stores and removes the token.
 import type { Overview } from '../../answers.ts';
-import { clearToast } from './actions.ts';
+import { clearToast, refreshToast } from './actions.ts';
+import { type CardRanges, fieldsOf } from './card-ranges.ts';
 import { showCluster } from './cluster-cards.ts';
 import { button, byId, type Tone } from './elements.ts';
 import { type Failure, outcomeOf, textOf } from './failure.ts';
 import { keepingScrollPosition } from './focus.ts';
+import { setMemberTime } from './member-clock.ts';
 import { navigate } from './navigation.ts';
+import { endOutage, noteOutage } from './outage.ts';
 import { canAct, page } from './page-state.ts';
 import { forgetParts, showParts } from './part-cards.ts';
 import { fill } from './patch.ts';
-import { closeQuestion } from './question.ts';
-import { request, token } from './requests.ts';
+import { closeQuestion, showQuestion } from './question.ts';
+import { get, token } from './requests.ts';
 import { sentence, span } from './texts.ts';
 import { refreshView, showView } from './view.ts';
 
@@ -33,6 +36,7 @@ function render(): void {
 function forget(): void {
   token.forget();
   page.overview = undefined;
+  page.ranges = {};
   answeredAt = undefined;
   forgetParts();
   for (const { id } of document.querySelectorAll('section')) fill(id, '');
@@ -56,6 +60,7 @@ function showNotice(tone: Tone, state: string, text: string): void {
 }
 
 function showFailure(failure: Failure): void {
+  if (failure.isUnavailable) noteOutage();
   const silence = 'This node does not answer. The others may still work, so open the page of another member.';
   if (failure.code === 'PAXAKOS_ADMIN_TOKEN') {
     if (token.get() !== null) fill('wrong', 'chip bad', 'wrong token');
@@ -65,27 +70,35 @@ function showFailure(failure: Failure): void {
   else showNotice('bad', 'no answer', failure.status === undefined ? silence : textOf(failure));
 }
 
-function show(next: Overview): void {
+function show(next: Overview, ranges: CardRanges): void {
   // The node has restarted without a token.
   if (canAct() && !next.showsValues) forget();
-  const isUnlocking = next.showsValues && !canAct();
+  const hasNewAccess = next.showsValues !== page.overview?.showsValues;
   page.overview = next;
+  page.loadedRanges = ranges;
+  setMemberTime(next.now);
   answeredAt = Date.now();
   fill('live', 'chip good', 'live');
   fill('notice', '');
   byId('main').className = '';
   byId('login').hidden = true;
-  if (isUnlocking) navigate();
+  if (hasNewAccess) navigate();
   else page.render();
+  if (!next.cluster.hasMajority) noteOutage();
+  else if (endOutage()) {
+    refreshToast();
+    showQuestion();
+  }
 }
 
 async function poll(): Promise<void> {
   clearTimeout(timer);
   const own = ++pollCount;
-  const { failure, value } = await outcomeOf(request<Overview>('overview', 4_000));
+  const { ranges } = page;
+  const { failure, value } = await outcomeOf(get<Overview>('overview', fieldsOf(ranges), 4_000));
   if (own !== pollCount) return;
   timer = setTimeout(() => void poll(), document.hidden ? 5_000 : 1_000);
-  if (failure === undefined) show(value);
+  if (failure === undefined) show(value, ranges);
   else showFailure(failure);
 }
 

@@ -1,11 +1,13 @@
 // Lists the keys of a map.
 import type { MapListAnswer, ShownKey } from '../../answers.ts';
 import { button, type Content, chip, h, keyed, rowOf, set, soft } from './elements.ts';
-import { deleteKey, editKey, viewKey } from './key-actions.ts';
+import { deleteKey, viewKey } from './key-actions.ts';
+import { editKey } from './key-editor.ts';
+import { pageLength, prefixForm } from './list-controls.ts';
 import { page } from './page-state.ts';
 import { get } from './requests.ts';
-import { clipped, counted, quoted, span } from './texts.ts';
-import { goToPage, type Listing, pageLength, searchForm, type View } from './view.ts';
+import { clipped, counted, dateText, quoted, span } from './texts.ts';
+import { goToPage, type Listing, type View } from './view.ts';
 
 const labels = ['Key', 'Value', 'Version', 'Expires', 'Actions'];
 
@@ -34,8 +36,7 @@ function loadKeys({ cursors, name: map, prefix }: MapView): Promise<MapListAnswe
 
 function expiryOf({ expiresInMs }: ShownKey, loadedAt: number): Content {
   if (expiresInMs === undefined) return soft('never');
-  const date = new Date(loadedAt + expiresInMs).toISOString().slice(0, 16).replace('T', ' ');
-  return [`in ${span(expiresInMs + 999)}`, h('div.soft.date', `${date}\u00a0UTC`)];
+  return [`in ${span(expiresInMs + 999)}`, h('div.soft.date', dateText(loadedAt + expiresInMs, 'min'))];
 }
 
 function keyRow({ loadedAt = 0, name: map }: MapView, item: ShownKey): HTMLElement {
@@ -62,7 +63,6 @@ function showKeys(view: MapView): Listing {
     view.prefix = text;
     void goToPage(view, []);
   }
-  const oninput = ({ target }: Event): void => search((target as HTMLInputElement).value);
   const title = h(
     'div.title',
     h('h2', soft('Map '), name),
@@ -70,7 +70,7 @@ function showKeys(view: MapView): Listing {
     isStale && chip('may be stale', 'warn'),
   );
   return {
-    head: [title, h('div.bar', set(searchForm('Keys that begin with', search), {}, { oninput }))],
+    head: [title, h('div.bar', prefixForm('Keys that begin with', prefix, search))],
     labels,
     rows: items.map((item) => keyRow(view, item)),
     empty: prefix === '' ? 'This map has no key.' : `No key begins with ${quoted(prefix)}.`,

@@ -1,10 +1,12 @@
 // The rows of locks, elections, jobs, presence and maps in the overview.
 import type { LockStatus, PresenceGroup } from '@paxakos/coordination';
 import type { JobSummaries, MapLimitsAnswer, MapSummary } from '../../answers.ts';
-import { type Content, chip, h, link, none, shownValue, soft, some, type Tone } from './elements.ts';
+import { type Content, chip, h, keyed, link, none, shownValue, soft, some, type Tone } from './elements.ts';
 import { type JobState, jobStates } from './jobs-view.ts';
+import { revokeButton } from './lock-actions.ts';
+import { memberTime } from './member-clock.ts';
 import { canAct } from './page-state.ts';
-import { counted, number, oneLine, runningOn, span, timeOf } from './texts.ts';
+import { ageOf, counted, number, oneLine, runningOn, span, timeOf } from './texts.ts';
 
 type Claim = LockStatus['waiters'][number] & Partial<LockStatus['holders'][number]>;
 type KindSummary = JobSummaries['kinds'][number];
@@ -20,18 +22,25 @@ const claim = ({ ageMs, isRevoked, label, node, token, value }: Claim): Content 
   shownValue(value),
 ];
 
-export const lockCells = ({ holders, name, waiterCount, waiters }: LockStatus): Content[] => [
+export const electionCells = ({ holders, name, waiterCount, waiters }: LockStatus): Content[] => [
   name,
   some(holders, holders.length, claim),
   some(waiters, waiterCount, claim),
 ];
+
+export function lockCells({ holders, name, waiterCount, waiters }: LockStatus): Content[] {
+  // The key keeps the focus from passing to the button of the next holder.
+  const holder = (each: LockStatus['holders'][number]): HTMLElement =>
+    keyed(`${each.token}`, h('div.holder', h('span', claim(each)), canAct() && revokeButton(name, each)));
+  return [name, some(holders, holders.length, holder), some(waiters, waiterCount, claim)];
+}
 
 const jobItem = ({ error, key, running }: KindSummary['first'][number]): HTMLElement =>
   h('div.brief', key, soft(running ? runningOn(running) : error && `: ${oneLine(error)}`));
 
 export function kindCells(summary: KindSummary): Content[] {
   const { blocked, due, delayed, first, isOverdue, isPaused, kind, nextAt, oldestDueAt } = summary;
-  const isAhead = nextAt !== null && Date.parse(nextAt) > Date.now();
+  const isAhead = nextAt !== null && Date.parse(nextAt) > memberTime();
   const linked = (state: JobState, content: Content): Content => (canAct() ? link({ kind, state }, content) : content);
   const jobsIn = (state: JobState, tone: Tone): Content =>
     summary[state] === 0
@@ -43,9 +52,7 @@ export function kindCells(summary: KindSummary): Content[] {
       isOverdue && [' ', chip('overdue', 'bad')],
       isPaused && [' ', chip('paused', 'warn')],
     ],
-    due === 0
-      ? none()
-      : [linked('waiting', number(due)), oldestDueAt && soft(` · for ${span(Date.now() - Date.parse(oldestDueAt))}`)],
+    due === 0 ? none() : [linked('waiting', number(due)), oldestDueAt && soft(` · for ${ageOf(oldestDueAt)}`)],
     delayed === 0
       ? none()
       : [linked('waiting', number(delayed)), due === 0 && isAhead && soft(` · next ${timeOf(nextAt)}`)],

@@ -1,19 +1,22 @@
 // The dialog that asks before a destructive action, and holds the editor of a value.
+import { type Alert, alertOf } from './action-alert.ts';
 import { showToast } from './actions.ts';
 import { button, byId, type Content, h, isOn, keyed, set } from './elements.ts';
-import { outcomeOf, textOf } from './failure.ts';
+import { type Failure, outcomeOf } from './failure.ts';
 import { noteFocus, restoreFocus } from './focus.ts';
 import { canAct, page } from './page-state.ts';
 import { refill } from './patch.ts';
 
 export interface Question {
   readonly title: string;
+  /** What `work` does, in the words for a failure, such as `delete the key "a"`. */
+  readonly action?: string;
   readonly body: () => Content;
   /** The label of the button that starts `work`. */
   verb?: string;
   /** `'bad'` marks a destructive button, which Ctrl+Enter does not press. */
   tone?: '' | 'bad';
-  /** Resolves to the sentence that reports the success. If it rejects, the dialog stays open. */
+  /** Resolves to the sentence that reports the success. If it rejects, or leaves a draft, the dialog stays open. */
   readonly work?: (own: Question) => Promise<string>;
   /** True if `work` checks `isStopped`, so the dialog can offer a Stop button. */
   readonly canStop?: boolean;
@@ -21,7 +24,9 @@ export interface Question {
   isBusy?: boolean;
   /** True if the editor has a text that closing would lose. */
   hasDraft?: boolean;
-  alert?: string | undefined;
+  failure?: Failure | undefined;
+  /** Shown in the place of a failure. */
+  note?: Alert | undefined;
   progress?: string | undefined;
 }
 
@@ -30,23 +35,22 @@ let question: Question | undefined;
 
 export const isOpen = (own: Question): boolean => question === own;
 
-/** Updates and redraws the dialog. Only the operator's input and `work` call this, so the periodic refresh never disturbs the dialog. */
+/** Updates and redraws the dialog. The periodic refresh calls this only at the end of an outage, so it never disturbs the operator. */
 export function showQuestion(changes: Partial<Question> = {}): void {
   if (question === undefined) return;
-  const { alert, body, canStop, hasDraft, isBusy, progress, title, tone, verb, work } = Object.assign(
-    question,
-    changes,
-  );
-  const leaveLabel = isBusy && canStop ? 'Stop' : hasDraft ? 'Discard' : work ? 'Go back' : 'Close';
+  Object.assign(question, changes);
+  const { action = '', body, canStop, failure, hasDraft, isBusy, note, progress, title, tone, verb, work } = question;
+  const alert = note ?? (failure && alertOf(action, failure));
+  const leaveLabel = isBusy && canStop ? 'Stop' : hasDraft ? 'Discard' : work && !isBusy ? 'Go back' : 'Close';
   const buttons = [
-    keyed('leave', button(leaveLabel, '', leave, 'plain', isBusy && !canStop)),
+    keyed('leave', button(leaveLabel, '', leave, 'plain', isBusy && hasDraft)),
     verb && keyed('confirm', button(verb, '', confirm, tone, isBusy)),
   ];
   const form = h(
     'form',
     set(h('h2', title), { id: 'question' }),
     keyed('body', h('div.body', body())),
-    alert && keyed('alert', set(h('p.alert.bad', alert), { role: 'alert' })),
+    alert && keyed('alert', set(h(`p.alert.${alert.tone}`, alert.text), { role: 'alert' })),
     isBusy && keyed('progress', set(h('p.soft', progress ?? 'Working…'), { role: 'status' })),
     keyed('buttons', h('div.buttons', buttons)),
   );
@@ -63,6 +67,7 @@ export function ask(given: Question): void {
   showQuestion();
   dialog.showModal();
   focusSafely();
+  syncHistory();
 }
 
 export function closeQuestion(): void {
@@ -70,25 +75,28 @@ export function closeQuestion(): void {
   dialog.close();
   dialog.replaceChildren();
   restoreFocus();
+  syncHistory();
 }
 
+/** A request in progress goes on without its dialog, and the toast reports its outcome. But a draft must stay until it is saved. */
 function leave(): void {
-  if (question?.isBusy) question.isStopped = true;
-  else closeQuestion();
+  if (question?.isBusy && question.canStop) question.isStopped = true;
+  else if (!question?.isBusy || !question.hasDraft) closeQuestion();
 }
 
 async function confirm(): Promise<void> {
   const own = question;
   if (own?.work === undefined || own.isBusy) return;
-  showQuestion({ isBusy: true, isStopped: false, alert: undefined, progress: undefined });
+  showQuestion({ isBusy: true, isStopped: false, failure: undefined, note: undefined, progress: undefined });
   const outcome = await outcomeOf(own.work(own));
-  if (outcome.failure !== undefined && isOpen(own)) {
-    showQuestion({ isBusy: false, alert: textOf(outcome.failure) });
+  const { failure, value } = outcome;
+  if (isOpen(own) && (failure !== undefined || own.hasDraft)) {
+    showQuestion({ isBusy: false, failure, note: value === undefined ? undefined : { tone: 'warn', text: value } });
     // After a conflict, the button overwrites the newer value. An impatient second Enter must not press it.
     focusSafely();
   } else {
     if (isOpen(own)) closeQuestion();
-    if (canAct()) showToast(outcome);
+    if (canAct()) showToast(own.action ?? '', outcome);
   }
   await page.refresh();
 }
@@ -96,10 +104,28 @@ async function confirm(): Promise<void> {
 function onEscape(event: Event): void {
   event.preventDefault();
   if (question?.hasDraft && !question.isBusy)
-    showQuestion({ alert: 'The edit is not saved. Save it, or press Discard.' });
+    showQuestion({ note: { tone: 'warn', text: 'The editor has your changes. Save them, or press Discard.' } });
   else leave();
 }
 
+/** The state of the entry that an open dialog adds to the browser's history, so that Back closes the dialog and keeps the list behind it. */
+const dialogState = 'dialog';
+let isGoingBack = false;
+
+function syncHistory(): void {
+  if (isGoingBack || (history.state === dialogState) === (question !== undefined)) return;
+  isGoingBack = question === undefined;
+  if (isGoingBack) history.back();
+  else history.pushState(dialogState, '');
+}
+
+addEventListener('popstate', (event) => {
+  if (!isGoingBack && question !== undefined) onEscape(event);
+  isGoingBack = false;
+  syncHistory();
+});
+// A reload keeps the entry of a dialog, but not the dialog.
+syncHistory();
 addEventListener('keydown', (event) => {
   if (question === undefined || event.isComposing) return;
   const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey) && isOn(event, 'textarea');

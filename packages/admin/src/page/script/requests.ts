@@ -1,6 +1,7 @@
 // Sends requests to the node. Names travel in the query or the body, never in the path.
 import type { ErrorAnswer } from '../../answers.ts';
 import { type Failure, refusal } from './failure.ts';
+import { noteOutage } from './outage.ts';
 
 const base = location.pathname.replace(/\/?$/, '/');
 const storageKey = `paxakos token ${base}`;
@@ -59,18 +60,27 @@ function foreignFailure(status: number): Failure {
   return refusal(`a proxy or another server has answered in the place of this node, with ${answer}`, remedy);
 }
 
+/** The codes with which a node answers while it, or its cluster, is unavailable. */
+const outageCode = /^PAXAKOS_(ADMIN_STARTING|ADMIN_TIMEOUT|DISORIENTED|LOST|NO_QUORUM|SHUT_DOWN|STOPPED)$/;
+
 function failureOf(reply: Reply | undefined, isChange: boolean): Failure {
-  if (reply !== undefined && isError(reply)) return Object.assign(new Error(), reply.json, { status: reply.status });
+  const status = reply?.status;
+  if (reply !== undefined && isError(reply))
+    return Object.assign(new Error(), reply.json, {
+      status,
+      isUnavailable: outageCode.test(`${reply.json?.code}`),
+    });
   const failure = reply
     ? foreignFailure(reply.status)
     : refusal('this node does not answer', 'open the page of another member');
-  const isRefused = reply !== undefined && reply.status >= 400 && reply.status < 500;
-  return Object.assign(failure, { status: reply?.status }, isChange && !isRefused && { effect: 'unknown' });
+  const isRefused = status !== undefined && status >= 400 && status < 500;
+  const isUnavailable = status === undefined || status >= 500;
+  return Object.assign(failure, { status, isUnavailable }, isChange && { effect: isRefused ? 'none' : 'unknown' });
 }
 
 /** Rejects with a `Failure`. With a body, the request is a `POST`. */
-export async function request<Answer>(path: string, timeoutMs: number, body?: string): Promise<Answer> {
-  const [secret, signal] = [token.get(), AbortSignal.timeout(timeoutMs)];
+async function request<Answer>(path: string, timeoutMs: number, body?: string): Promise<Answer> {
+  const [secret, signal, sentAt] = [token.get(), AbortSignal.timeout(timeoutMs), performance.now()];
   const sendWith = (headers: Readonly<Record<string, string>>): Promise<Reply | undefined> =>
     body === undefined
       ? send(path, { headers, signal })
@@ -82,15 +92,17 @@ export async function request<Answer>(path: string, timeoutMs: number, body?: st
   if (secret !== null && reply !== undefined && hasMissedToken(reply))
     reply = await sendWith({ authorization: `Bearer ${secret}` });
   if (reply?.status === 200 && reply.json !== undefined) return reply.json as Answer;
-  throw failureOf(reply, body !== undefined);
+  // The polls can miss a short outage.
+  if (reply?.json?.code === 'PAXAKOS_NO_QUORUM') noteOutage();
+  throw Object.assign(failureOf(reply, body !== undefined), { sentAt });
 }
 
 type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
-export function get<Answer>(path: string, fields: Query = {}): Promise<Answer> {
+export function get<Answer>(path: string, fields: Query = {}, timeoutMs = defaultTimeoutMs): Promise<Answer> {
   const given = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
-  return request(`${path}?${new URLSearchParams(given)}`, defaultTimeoutMs);
+  return request(given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`, timeoutMs);
 }
 
-export const post = <Answer = unknown>(path: string, fields: object): Promise<Answer> =>
-  request(path, defaultTimeoutMs, JSON.stringify(fields));
+export const post = <Answer = unknown>(path: string, fields: object, timeoutMs = defaultTimeoutMs): Promise<Answer> =>
+  request(path, timeoutMs, JSON.stringify(fields));

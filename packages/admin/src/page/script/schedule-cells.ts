@@ -1,12 +1,20 @@
 // The row of a schedule in the overview.
-import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
+import type { RunResult, RunStatus, ScheduleStatus } from '@paxakos/schedules';
+import type { ScheduleSummaries } from '../../answers.ts';
 import { pauseButton } from './actions.ts';
-import { button, type Content, chip, h, set, soft, type Tone } from './elements.ts';
+import { button, type Content, chip, h, keyed, link, set, soft, type Tone } from './elements.ts';
+import { endRunButton } from './lock-actions.ts';
+import { memberTime } from './member-clock.ts';
+import { canAct } from './page-state.ts';
 import { ask } from './question.ts';
 import { post } from './requests.ts';
-import { interval, listed, number, quoted, runningOn, timeOf, visible } from './texts.ts';
+import { ago, interval, listed, number, quoted, runningOn, timeOf, visible } from './texts.ts';
 
-const runTones: Partial<Record<RunResult['outcome'], Tone>> = { succeeded: 'good', failed: 'bad', interrupted: 'warn' };
+export const runTones: Partial<Record<RunResult['outcome'], Tone>> = {
+  succeeded: 'good',
+  failed: 'bad',
+  interrupted: 'warn',
+};
 
 /** Shows a bar for each run, whose height is its duration. */
 function strip(runs: readonly RunResult[]): HTMLElement {
@@ -30,31 +38,36 @@ function lastRun(last: RunResult, runs: readonly RunResult[]): Content {
   const worst = failures.some(({ outcome }) => outcome === 'failed') ? 'failed' : 'interrupted';
   return [
     chip(last.outcome, last.outcome !== 'succeeded' ? 'bad' : isFlaky ? '' : 'good'),
-    soft(` ${timeOf(last.startedAt)}`),
+    soft(` ${ago(last.startedAt)}`),
     isFlaky && h('div', chip(`${failures.length} of ${runs.length} ${worst}`, 'warn')),
-    failure && h('div.soft', failure !== last && `${timeOf(failure.startedAt)}: `, failure.error),
+    failure && h('div.soft.brief', failure !== last && `${ago(failure.startedAt)}: `, failure.error),
   ];
 }
 
 function nextRun({ blockedTicks, isPaused, nextAt }: ScheduleStatus): Content {
   if (isPaused) return chip('paused', 'warn');
   if (nextAt === null) return soft('never');
-  const leftMs = Date.parse(nextAt) - Date.now();
+  const leftMs = Date.parse(nextAt) - memberTime();
   if (leftMs <= 0 && leftMs >= -1_000) return 'now';
   return [leftMs < 0 && 'due ', timeOf(nextAt), blockedTicks > 0 && h('div.soft', `${number(blockedTicks)} blocked`)];
 }
 
-export function scheduleCells(schedule: ScheduleStatus, runs: readonly RunResult[] = []): Content[] {
+export function scheduleCells(
+  schedule: ScheduleStatus,
+  runs: readonly RunResult[],
+  locks: ScheduleSummaries['runLocks'],
+): Content[] {
   const { counts, expression, isOverdue, last, name, running, timeZone } = schedule;
   const totals = Object.entries(counts).flatMap(([outcome, count]) =>
     count > 0 ? `${number(count)}\u00a0${outcome}` : [],
   );
+  function runningItem(run: RunStatus): HTMLElement {
+    const lock = canAct() ? locks[run.token] : undefined;
+    const text = h('span', chip('running', 'lead'), soft(runningOn(run)));
+    return keyed(`${run.token}`, h('div.holder', text, lock !== undefined && endRunButton(name, run, lock)));
+  }
   return [
-    [
-      name,
-      isOverdue && [' ', chip('overdue', 'bad')],
-      running.map((run) => h('div', chip('running', 'lead'), soft(runningOn(run)))),
-    ],
+    [link({ schedule: name }, name), isOverdue && [' ', chip('overdue', 'bad')], running.map(runningItem)],
     typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(` ${timeZone}`)],
     nextRun(schedule),
     last === null ? soft('none') : lastRun(last, runs),
@@ -67,6 +80,7 @@ export function scheduleButtons({ isPaused, name }: ScheduleStatus): Content {
   const trigger = (): void =>
     ask({
       title: `Run ${subject} now?`,
+      action: `trigger ${subject}`,
       body: () => h('p', 'It gets one additional run, as soon as its overlap option permits.'),
       verb: 'Trigger',
       work: () => post('schedules/trigger', { name }).then(() => `A run of ${subject} is requested.`),

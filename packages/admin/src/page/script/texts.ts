@@ -1,4 +1,5 @@
 // Formats names, numbers and times.
+import { memberTime } from './member-clock.ts';
 
 /** Shows control and format characters as escapes, so that a name cannot hide or reorder the text around it. */
 export const visible = (text: string | number): string =>
@@ -11,6 +12,9 @@ export const quoted = (name: string): string => `"${name}"`;
 export const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 export const clipped = (text: string, lengthMax: number): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+
+export const sentences = (texts: readonly (string | false | undefined)[]): string =>
+  texts.flatMap((text) => (text ? `${sentence(text)}.` : [])).join(' ');
 
 /** Joins the facts that exist. */
 export const listed = (facts: readonly (string | false | null | undefined)[]): string =>
@@ -28,11 +32,20 @@ export function interval(ms: number): string {
   return `every ${number(ms / unitMs[unit])}\u00a0${unit}`;
 }
 
+export const ageOf = (iso: string): string => span(memberTime() - Date.parse(iso));
+export const ago = (iso: string): string => `${ageOf(iso)} ago`;
+
 export function timeOf(iso: string): string {
-  const leftMs = Date.parse(iso) - Date.now();
-  return leftMs > 0 ? `in ${span(leftMs + 999)}` : `${span(-leftMs)} ago`;
+  const leftMs = Date.parse(iso) - memberTime();
+  return leftMs > 0 ? `in ${span(leftMs + 999)}` : ago(iso);
 }
+
+export const dateText = (ms: number, unit: 'min' | 's' = 's'): string =>
+  `${new Date(ms)
+    .toISOString()
+    .slice(0, unit === 's' ? -5 : -8)
+    .replace('T', ' ')}\u00a0UTC`;
 
 /** Says where a run takes place, and since when. */
 export const runningOn = ({ node, startedAt }: { readonly node: string; readonly startedAt: string }): string =>
-  ` on ${node} for ${span(Date.now() - Date.parse(startedAt))}`;
+  ` on ${node} for ${ageOf(startedAt)}`;

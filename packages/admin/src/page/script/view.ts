@@ -1,11 +1,10 @@
 // A view replaces the cards of the overview with one paginated list.
-import { button, byId, type Content, h, keyed, link, set, soft, table } from './elements.ts';
+import { byId, h, keyed, link, table } from './elements.ts';
 import { type Failure, outcomeOf, textOf } from './failure.ts';
+import { pager } from './list-controls.ts';
+import { memberTime } from './member-clock.ts';
 import { page } from './page-state.ts';
 import { fill } from './patch.ts';
-import { number } from './texts.ts';
-
-export const pageLength = 25;
 
 interface Keyed {
   readonly key: string;
@@ -26,8 +25,8 @@ export interface Listing {
 }
 
 export interface View<Item extends Keyed = Keyed> extends Partial<Loaded<Item>> {
-  readonly type: 'jobs' | 'map';
-  /** The kind or the map. */
+  readonly type: 'jobs' | 'map' | 'runs';
+  /** The kind, the map or the schedule. */
   readonly name: string;
   /** The last key of each page before this one. */
   cursors: readonly string[];
@@ -57,7 +56,7 @@ export async function refreshView(): Promise<void> {
   if (ownLoad !== loadCount) return;
   // This page has become empty, so go back to the previous one.
   if (value?.items.length === 0 && own.cursors.length > 0) return goToPage(own, own.cursors.slice(0, -1));
-  Object.assign(own, value, value && { loadedAt: Date.now() }, { failure, isPaging: false });
+  Object.assign(own, value, value && { loadedAt: memberTime() }, { failure, isPaging: false });
   // A page can have 1 MiB, so larger pages are polled less often.
   const waitMs = (document.hidden ? 5_000 : 1_000) + JSON.stringify(own.items ?? '').length / 100;
   timer = setTimeout(() => void refreshView(), waitMs);
@@ -69,29 +68,14 @@ export function goToPage(own: View, cursors: readonly string[]): Promise<void> {
   return refreshView();
 }
 
-function pager(own: View): Content {
-  const { cursors, hasMore, items = [] } = own;
-  if (cursors.length === 0 && !hasMore) return undefined;
-  async function showPage(to: readonly string[]): Promise<void> {
-    if (own.isPaging) return;
-    await goToPage(own, to);
-    if (byId('view').getBoundingClientRect().top < 0) byId('view').scrollIntoView();
-  }
-  const pageButton = (label: string, to: readonly string[], isOff: boolean): HTMLElement =>
-    button(label, 'page', () => showPage(to), 'plain', isOff);
-  const buttons = [
-    pageButton('First', [], cursors.length === 0),
-    pageButton('Previous', cursors.slice(0, -1), cursors.length === 0),
-    pageButton('Next', [...cursors, items.at(-1)?.key ?? ''], !hasMore),
-  ];
-  return keyed('pager', h('div.bar.pager', soft(`Page ${number(cursors.length + 1)}`), h('div.buttons', buttons)));
-}
-
 export function showView(): void {
   byId('cards').hidden = view !== undefined;
   if (view === undefined) return fill('view', '');
-  const { failure, items, name, type } = view;
-  const { empty, head, labels, rows } = view.show();
+  const own = view;
+  const { cursors, failure, hasMore, items, name, type } = own;
+  const { empty, head, labels, rows } = own.show();
+  const next = hasMore ? items?.at(-1)?.key : undefined;
+  const goTo = (to: readonly string[]): Promise<void> | undefined => (own.isPaging ? undefined : goToPage(own, to));
   fill(
     'view',
     type,
@@ -99,23 +83,6 @@ export function showView(): void {
     head.map((part, at) => keyed(type + at + name, part)),
     failure && keyed('failure', h('p.alert.bad', textOf(failure), items && ' The list may be old.')),
     rows.length > 0 ? table(labels, rows) : !failure && h('p.empty', items ? empty : 'Loading…'),
-    items && pager(view),
+    items && pager({ subject: 'page', cursors, next, section: byId('view'), goTo }),
   );
-}
-
-export function searchForm(label: string, onSearch: (text: string) => unknown, ...more: Content[]): HTMLElement {
-  const input = set(h('input'), {
-    type: 'search',
-    placeholder: label,
-    'aria-label': label,
-    autocomplete: 'off',
-    autocapitalize: 'off',
-    spellcheck: false,
-  });
-  // Patching may have copied this handler to an older form in the document. So read the field from the event, and not from `input`.
-  function onsubmit(event: Event): void {
-    event.preventDefault();
-    onSearch(((event.target as HTMLFormElement).elements[0] as HTMLInputElement).value);
-  }
-  return set(h('form', input, more), { role: 'search' }, { onsubmit });
 }
