@@ -115,7 +115,7 @@ export interface RunResult extends RunStatus {
    * the limit of a quota. A longer message keeps its beginning and its end.
    */
   readonly error: string | null;
-  /** The frames of the error's stack, one in each line, in up to 2,000 bytes. Only the last run has them, and not near the limit of a quota. */
+  /** The frames of the error's stack, one in each line, in up to 2,000 bytes. Only the latest run with an error has them, and not near the limit of a quota. */
   readonly stack?: string;
 }
 

@@ -111,6 +111,11 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   t.regex(out, /\na +failed .*alert.*\n$/);
   t.regex(err, /more jobs/);
   t.regex((await cli('jobs', 'get', 'mail', 'a')).out, /\n {4}at .*commands\.test.*\n\{"to":"a"\}\n$/s);
+  t.regex((await cli('jobs', 'list', 'mail', '--prefix', 'b')).out, /^KEY.*\nb +failed .*\n$/);
+  const version = (await client.schedules.job('mail', 'b'))?.version ?? 0;
+  for (const verb of ['cancel', 'retry'])
+    t.like(await cli('jobs', verb, 'mail', 'b', '--if', `${version + 1}`), { code: 6 });
+  t.like(await client.schedules.job('mail', 'b'), { state: 'failed', version });
   t.like(await cli('jobs', 'pause', 'mail'), {
     code: 0,
     out: 'the kind "mail" is paused: 0 waiting, 0 still running\n',

@@ -31,13 +31,17 @@ export function fittedEnd(end: RunEnd, historyBytes: number): RunEnd {
   return { ...briefEnd(end, bytes), stack: end.stack && shortened(end.stack, bytes) };
 }
 
-/** Packs as many of the newest runs as fit into `bytes`. The result omits the newest run, which the record stores as `last`. */
+/**
+ * Packs as many of the newest runs as fit into `bytes`. The result omits the newest run, which the record stores as `last`. Only the latest failure
+ * keeps its stack, because each change of the record writes the history again.
+ */
 export function packedHistory(runs: readonly EndedRun[], bytes: number): readonly PastRun[] {
   const encoder = new TextEncoder();
+  const stackAt = runs.findIndex(({ outcome, stack }) => outcome !== 'succeeded' && stack !== undefined);
   let left = bytes;
   return runs
     .slice(0, runsMax)
-    .map(packed)
+    .map((run, at) => packed(run, at === stackAt && at > 0 ? run.stack : undefined))
     .filter((run) => {
       left -= encoder.encode(JSON.stringify(run)).length + 1;
       return left >= 0;
@@ -45,13 +49,14 @@ export function packedHistory(runs: readonly EndedRun[], bytes: number): readonl
     .slice(1);
 }
 
-function packed(run: EndedRun): PastRun {
+function packed(run: EndedRun, stack: string | undefined): PastRun {
   const { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error } = run;
   const brief = error && shortened(error, briefErrorBytes);
-  return [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, brief];
+  const fields = [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, brief] as const;
+  return stack === undefined ? fields : [...fields, stack];
 }
 
 function unpacked(run: PastRun): EndedRun {
-  const [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error] = run;
-  return { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error };
+  const [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error, stack] = run;
+  return { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error, stack };
 }

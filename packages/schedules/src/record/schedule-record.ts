@@ -54,6 +54,7 @@ export type PastRun = readonly [
   outcome: RunEnd['outcome'],
   durationMs: number | null,
   error: string | null,
+  stack?: string,
 ];
 
 /** A range of time whose ticks are used up: none of them ever starts again. */

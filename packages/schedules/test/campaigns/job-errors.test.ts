@@ -30,6 +30,17 @@ test('a job and a schedule store both ends of each message, and the stack', asyn
   t.true(bytesOf(history[11]?.error) <= 200);
 });
 
+test('a schedule keeps the stack of its latest failure while later runs succeed', async (t) => {
+  const cluster = await jobCluster('clients');
+  let runCount = 0;
+  void cluster.join('x', { job: () => ([2, 3, 9].includes(++runCount) ? queryDatabase() : undefined) });
+  const stacks = async () => (await cluster.history()).map(({ stack }) => stack?.includes('queryDatabase') ?? false);
+  await cluster.passTo(5.5);
+  t.deepEqual(await stacks(), [false, false, true, false, false]);
+  await cluster.passTo(9.5);
+  t.deepEqual(await stacks(), [true, ...Array(8).fill(false)]);
+});
+
 test('a stored stack is the same wherever the program is installed', (t) => {
   const stackIn = (url: string, path: string): string | undefined => {
     const frames = [

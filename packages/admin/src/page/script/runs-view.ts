@@ -39,7 +39,7 @@ function detailOf({ attempt, error, isTriggered, key, scheduledAt, stack, token 
     [isTriggered ? 'Triggered' : 'Due']: scheduledAt,
     Attempt: `number ${attempt} · token ${token}`,
     Error: errorBlock(error, stack),
-    Stack: error && stack === undefined && soft('not stored for this run'),
+    Stack: error && stack === undefined && soft('not stored: at most the latest failure has one'),
   });
 }
 
