@@ -38,6 +38,11 @@ export const jobMutants = [
       'isSuspect({ format: 1 }) ?',
     ],
   ),
+  ...of('schedules/src/jobs/job-dispatcher', 'jobs', [
+    'H111 nobody repeats the job of a dead process',
+    'if (isShared) this.#checkWithin(sharedMs);',
+    'void [isShared, sharedMs];',
+  ]),
   ...of('schedules/src/jobs/job-queue', 'jobs', [
     'H111 a job runs before its date',
     'job.dueAt > now',
@@ -46,7 +51,6 @@ export const jobMutants = [
   ...of(
     'schedules/src/jobs/handle-loop',
     'jobs',
-    ['H111 nobody repeats the job of a dead process', 'isShared ? sharedMs : sleepMsMax', 'sleepMsMax'],
     ['H111 a process exceeds its concurrency', 'concurrency - this.#active.size', 'concurrency'],
     ['H111 an outage loses the success of a job', 'while (!this.isEnding)', 'while (false)'],
   ),

@@ -205,7 +205,9 @@ export class JobAttempt {
     this.#keepsHold = keepsLock;
     // Unlike `hold`, this writes only the job's record. The run stays in the log, and keeps its key and its group from other workers.
     const recordOnly = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
-    await owner.persist(() => this.#fail(keepsLock ? recordOnly : hold, record, version, record.run, end));
+    // Decode `data` again, because the next attempt must not see what the handler has changed in it.
+    const unchanged = { ...record, data: recordIn(this.#offer).data };
+    await owner.persist(() => this.#fail(keepsLock ? recordOnly : hold, unchanged, version, record.run, end));
     const lateEnd = call.end.then(async ({ outcome }) => {
       if (outcome === 'succeeded') await owner.persist(() => this.#succeed(recordOnly, version));
       if (keepsLock) await hold.release();
@@ -255,8 +257,7 @@ export class JobAttempt {
   #start(run: ClaimedRun, lock: Lock, own: OwnRun): JobCall {
     const { ending, handling } = this.#owner;
     const { key } = this.#offer;
-    // Decode the record again, so that the handler gets its own copy of `data`. The next attempt must not see what the handler changes in it.
-    const { data, group } = recordIn(this.#offer);
+    const { data, group } = this.#record;
     const { slicer } = this.#parts;
     const job: ScheduledJob = (given) => {
       const { name: kind, scheduledAt, attempt, token, check } = given;

@@ -22,7 +22,7 @@ const jobBytes = 500;
 const sliceKinds = 2_048;
 /** A kind that is new to this member is not reported as overdue for this many milliseconds, so that workers can pick it up. */
 const noticeMs = 5_000;
-/** A member remembers only this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
+/** A member remembers up to twice this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
 const deletedMax = 4_096;
 
 /** Returns true if the state has nothing to report about jobs. A kind without jobs can be paused, and a run can go on after its job was cancelled. */
@@ -177,7 +177,8 @@ export class JobIndex {
 
   #catchUp(): void {
     if (this.#pending.length === 0) return;
-    for (const change of this.#pending.splice(0)) this.#note(change);
+    const now = this.#now;
+    for (const change of this.#pending.splice(0)) this.#note(change, now);
     const wasNearLimit = this.#wasNearLimit;
     this.#wasNearLimit = this.#isNearLimit;
     // The quota for jobs has become nearly full. Wake the workers of all kinds, because their running jobs must now store shortened errors too.
@@ -202,9 +203,10 @@ export class JobIndex {
 
   /** Adds the next stored jobs to the index, up to `sliceBytes`. Returns true if more jobs may follow. */
   #loadSlice(maps: MapContent, load: { after: string }): boolean {
+    const now = this.#now;
     let bytes = 0;
     for (const item of maps.range({ map: jobsMap, prefix: '', after: load.after, limit: Number.POSITIVE_INFINITY })) {
-      this.#note(item);
+      this.#note(item, now);
       load.after = item.key;
       bytes += jobBytes + (item.value?.length ?? 0);
       if (bytes >= sliceBytes) return true;
@@ -217,7 +219,7 @@ export class JobIndex {
   }
 
   /** Updates the index for one changed key. */
-  #note(change: StoredKey): void {
+  #note(change: StoredKey, now: number): void {
     const end = change.key.indexOf('\n');
     if (end < 0) return;
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
@@ -226,13 +228,11 @@ export class JobIndex {
     // Restart the time after which the kind is reported as overdue if a running job has changed, or if the kind was paused or resumed (signalled by
     // the empty key). Jobs that became late during a run or a pause do not mean that a worker is missing.
     if (before?.token !== undefined || key === '') queue.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
-    const moment = { version: change.version, now: this.#now };
-    queue.delete(key, moment);
-    if (change.value !== undefined) queue.add(key, recordIn(change), moment);
-    else if (queue.byKey.size === 0 && this.#queues.delete(kind)) this.#kinds.delete(kind);
+    const moment = { version: change.version, now };
+    const after = queue.set(key, change.value && recordIn(change), moment);
+    if (queue.byKey.size === 0 && this.#queues.delete(kind)) this.#kinds.delete(kind);
     if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
       this.#noteDeleted(change.key, before as QueuedJob);
-    const after = queue.byKey.get(key);
     this.#longErrorBytes += (after?.longErrorBytes ?? 0) - (before?.longErrorBytes ?? 0);
     this.#problems.note(kind, queue, before, after);
     this.#dispatchers.get(kind)?.onChange(key);
@@ -241,7 +241,9 @@ export class JobIndex {
   #noteDeleted(id: string, { plan }: QueuedJob): void {
     this.#deleted.delete(id);
     this.#deleted.set(id, plan);
-    if (this.#deleted.size > deletedMax) this.#deleted.delete(this.#deleted.keys().next().value as string);
+    if (this.#deleted.size < 2 * deletedMax) return;
+    // Forget many at once, because each search for the first key of a `Map` must skip the keys that were deleted before it.
+    for (const oldest of [...this.#deleted.keys()].slice(0, deletedMax)) this.#deleted.delete(oldest);
   }
 
   #open(kind: string): JobQueue {

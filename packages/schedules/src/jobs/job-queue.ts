@@ -6,6 +6,8 @@ import type { GroupedJob } from './job-group.ts';
 import type { JobRecord } from './job-record.ts';
 import { type QueuedJob, queuedJob } from './queued-job.ts';
 
+const isUnfailed = (job: QueuedJob | undefined): boolean => job !== undefined && job.part !== 'failed';
+
 /** The jobs of one kind, in the order in which they become due. */
 export class JobQueue {
   readonly byKey: Map<string, QueuedJob> = new Map();
@@ -19,39 +21,37 @@ export class JobQueue {
   areGroupsNext = false;
   readonly #ungrouped = new DueOrder<QueuedJob>();
   readonly #failed = new SortedKeys<QueuedJob>(orderOf);
-  readonly #unfailed = new SortedKeys<QueuedJob>(({ key }) => key);
+  /** The keys of the other jobs. */
+  readonly #unfailed = new SortedKeys();
 
   constructor(excusedUntil: number) {
     this.excusedUntil = excusedUntil;
   }
 
-  /** Adds a job. The queue must not contain its key yet. */
-  add(key: string, record: JobRecord, moment: Moment): void {
-    const job = queuedJob(key, moment.version, record, moment.now);
-    this.byKey.set(key, job);
-    if (job.token !== undefined) this.claimed.add(job);
-    this.#sort('add', job, moment);
-  }
-
-  delete(key: string, moment: Moment): void {
-    const job = this.byKey.get(key);
-    if (job === undefined) return;
-    this.byKey.delete(key);
-    this.claimed.delete(job);
-    this.#sort('delete', job, moment);
+  /** Adds or replaces a job, and returns it. Without a record, it deletes the job. */
+  set(key: string, record: JobRecord | undefined, moment: Moment): QueuedJob | undefined {
+    const before = this.byKey.get(key);
+    const after = record && queuedJob(key, moment.version, record, moment.now);
+    if (after === undefined) this.byKey.delete(key);
+    else this.byKey.set(key, after);
+    if (before !== undefined) this.#sort('delete', before, moment);
+    if (after !== undefined) this.#sort('add', after, moment);
+    if (isUnfailed(before) !== isUnfailed(after)) this.#unfailed[isUnfailed(after) ? 'add' : 'delete'](key);
+    return after;
   }
 
   #sort(change: 'add' | 'delete', job: QueuedJob, moment: Moment): void {
     const isFailed = job.part === 'failed';
-    (isFailed ? this.#failed : this.#unfailed)[change](job);
+    if (job.token !== undefined) this.claimed[change](job);
+    if (isFailed) this.#failed[change](job);
     if (isFailed) this.failedCount += change === 'add' ? 1 : -1;
     if (job.position !== undefined) this.groups.change(change, job as GroupedJob, moment);
     else if (!isFailed) this.#ungrouped[change](job);
     this.backlog.note(change, job, job.position && this.groups.get(job.position.group), moment.now);
   }
 
-  unfailedAfter(key: string): Iterable<QueuedJob> {
-    return this.#unfailed.from(`${key}\0`);
+  *unfailedAfter(key: string): IterableIterator<QueuedJob> {
+    for (const each of this.#unfailed.from(`${key}\0`)) yield this.byKey.get(each) as QueuedJob;
   }
 
   failedAfter(key: string): Iterable<QueuedJob> {

@@ -97,7 +97,15 @@ class SharedHold implements RunHold {
     const { name: lock, token: holder } = this.lock;
     const { head, tail } = around(recordOf);
     try {
-      const begun = await this.#shared.parts.runs.start({ key: this.#key, lock, holder, version, head, tail });
+      const begun = await this.#shared.parts.runs.start({
+        kind: 'start',
+        key: this.#key,
+        lock,
+        holder,
+        version,
+        head,
+        tail,
+      });
       this.#token = begun?.token;
       return begun;
     } catch (error) {
@@ -118,12 +126,9 @@ class SharedHold implements RunHold {
   }
 
   async #end(closing?: Closing): Promise<boolean> {
-    const end = { key: this.#key, holder: this.lock.token, token: this.#token ?? 0 };
+    const end = { kind: 'end', key: this.#key, holder: this.lock.token, token: this.#token ?? 0 } as const;
     const value = closing?.record && recipeCodec.encode(closing.record);
-    const isRecorded = await this.#shared.parts.runs.end(
-      end,
-      closing && { version: closing.version, ...(value && { value }) },
-    );
+    const isRecorded = await this.#shared.parts.runs.end(end, closing && { version: closing.version, value });
     this.#token = undefined;
     return isRecorded;
   }

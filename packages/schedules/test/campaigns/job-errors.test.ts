@@ -175,3 +175,20 @@ test('the warning about a failed attempt names the key, and says whether a retry
     t.is(cluster.runs.filter((run) => run.kind === kind).length, sequels.length, kind);
   }
 });
+
+test('handle: a claim and a failure store the data as it was planned, even if the handler changes it', async (t) => {
+  const cluster = await jobCluster('clients');
+  const planned = { list: [{ zero: -0 }], text: '"token":-1 \ud800' };
+  const job = ({ data }: Run): never => {
+    (data as typeof planned).list.pop();
+    throw new Error('no');
+  };
+  void cluster.handle('x', { jobMs: 1_000, job });
+  await cluster.plan('a', undefined, planned);
+  await cluster.started(1);
+  const [running] = await cluster.jobs();
+  await cluster.clock.pass(1_200);
+  const [ended] = await cluster.jobs();
+  t.deepEqual([running?.state, running?.data], ['running', planned]);
+  t.deepEqual([ended?.last?.outcome, ended?.data], ['failed', planned]);
+});

@@ -4,7 +4,7 @@ import type { ChangeWriter } from './change-writer.ts';
 /** The change with which a run ends. It takes effect only if the job has `version`. Without a value, it deletes the job. */
 export interface RunRecord {
   readonly version: number;
-  readonly value?: Uint8Array;
+  readonly value: Uint8Array | undefined;
 }
 
 /**
@@ -19,10 +19,7 @@ export class RunCalls {
   }
 
   /** Begins a run of a job. Resolves to the token of the run and the new version of the job; `undefined` if the run must not begin. */
-  async start(
-    start: Omit<RunStart, 'kind'>,
-  ): Promise<{ readonly token: number; readonly version: number } | undefined> {
-    const step = { kind: 'start', ...start } as const;
+  async start(step: RunStart): Promise<{ readonly token: number; readonly version: number } | undefined> {
     const { count, version } = await this.#writer.commit({ conditions: [], operations: [], step }, undefined);
     return count === undefined ? undefined : { token: count, version };
   }
@@ -33,12 +30,12 @@ export class RunCalls {
   }
 
   /** Ends a run, and applies `record` to its job. Resolves to false if the job no longer has the version in `record`; the run still ends then. */
-  async end(end: Omit<RunEnd, 'kind'>, record?: RunRecord): Promise<boolean> {
-    const address = { map: jobsMap, key: end.key };
-    const conditions = record === undefined ? [] : [{ ...address, version: record.version }];
+  async end(step: RunEnd, record?: RunRecord): Promise<boolean> {
+    const { key } = step;
+    const conditions = record === undefined ? [] : [{ map: jobsMap, key, version: record.version }];
+    const value = record?.value;
     const operations =
-      record === undefined ? [] : [record.value === undefined ? address : { ...address, value: record.value }];
-    const step = { kind: 'end', ...end } as const;
+      record === undefined ? [] : [value === undefined ? { map: jobsMap, key } : { map: jobsMap, key, value }];
     return (await this.#writer.commit({ conditions, operations, step }, undefined)).type === 'committed';
   }
 }

@@ -5,7 +5,8 @@ import type { Codec } from '@paxakos/core/contracts';
 const textLengthMax = 32;
 
 export function bytesOfNumber(number: number): Uint8Array {
-  return Uint8Array.from(String(number), (character) => character.charCodeAt(0));
+  const text = String(number);
+  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
 }
 
 /** Returns `undefined` if the bytes are not a number. */

@@ -22,7 +22,12 @@ export const recipeCodec: Codec = {
   },
 };
 
-export const recipeTextOf = (value: unknown): string => textOf(value, []);
+/** Returns the JSON of a value that `recipeCodec` has decoded, and to which the library may have added fields. Such a value needs no checks. */
+export const recipeTextOf = (value: unknown): string =>
+  hasNegativeZero(value) ? textOf(value, []) : JSON.stringify(value);
+
+const hasNegativeZero = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(hasNegativeZero) : Object.is(value, -0);
 
 type Path = (string | number)[];
 
