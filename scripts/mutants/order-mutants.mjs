@@ -154,8 +154,11 @@ export const orderMutants = [
     ['client', 'attempts'],
   ),
   ...mutantsOf(
-    'packages/requests/src/ticket-queue.ts',
-    [['H51 an append in doubt gets a new ticket', " || error.effect !== 'none'", '']],
+    'packages/requests/src/append-sessions.ts',
+    [
+      ['H51 an append in doubt gets a new ticket', 'append.sessionInDoubt === undefined && ', ''],
+      ['P14 an append gets new sessions without end', ' && !append.hasExpired', ''],
+    ],
     ['requests', 'ticket-queue'],
   ),
   ...mutantsOf(

@@ -1,6 +1,7 @@
 import type { Clock, Session, SessionTicket } from '@paxakos/core/contracts';
-import { AbortedError, AppendError, isPaxakosError } from '@paxakos/core/contracts';
+import { AbortedError, AppendError } from '@paxakos/core/contracts';
 import { QueueClock, whenAborted } from '@paxakos/core/plugin-kit';
+import { type AppendHistory, AppendSessions } from './append-sessions.ts';
 
 /** The maximum number of tickets whose appends have no result yet. It is limited because the nodes must store the outcome of each of them. */
 const openMax = 1_024;
@@ -8,22 +9,22 @@ const stragglersMax = openMax / 4;
 /** The limits on waiting appends: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
-/** A session is replaced after this much idle time, in milliseconds, because the nodes may have forgotten it. */
-const idleMsMax = 10_000;
 
-/** The limits of a `TicketQueue`. The send queue of a client uses the same ones. */
+/** The limits of a `TicketQueue`. The send queue of a client and the writer of maps use the same ones. */
 export const ticketLimits: {
-  readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax' | 'idleMsMax']: number;
-} & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, idleMsMax, overloaded };
+  readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax']: number;
+} & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, overloaded };
 
-type Append<Result> = (ticket: SessionTicket) => Promise<Result>;
+interface Call<Result> extends AppendHistory<OpenSession> {
+  readonly append: (ticket: SessionTicket) => Promise<Result>;
+  readonly signal: AbortSignal | undefined;
+}
 
 interface OpenSession {
   readonly tickets: Session;
   /** The numbers of the tickets that have no result yet, in ascending order. */
   readonly open: Set<number>;
   last: number;
-  usedAt: number;
 }
 
 interface Waiting {
@@ -32,23 +33,26 @@ interface Waiting {
   readonly refuse: (error: unknown) => void;
 }
 
-/** Provides appends with tickets, in order, and begins sessions as needed. If 1,024 tickets are open, the next appends wait. */
+/** Provides appends with tickets, in order. If 1,024 tickets are open, the next appends wait. */
 export class TicketQueue {
-  readonly #clock: Clock;
   readonly #waits: QueueClock;
-  readonly #beginSession: () => Promise<Session>;
+  readonly #sessions: AppendSessions<OpenSession>;
   readonly #waiting = new Set<Waiting>();
-  #session: OpenSession | undefined;
   readonly #isPatient: boolean;
-  #isBeginning = false;
   #succeededAt = Number.NEGATIVE_INFINITY;
 
   /** An append is refused after it has waited for 30 s. With `isPatient`, it is refused only if no other append has succeeded in that time. */
   constructor(clock: Clock, beginSession: () => Promise<Session>, options: { readonly isPatient?: boolean } = {}) {
     this.#isPatient = options.isPatient === true;
-    this.#clock = clock;
     this.#waits = new QueueClock(clock, waitMsMax);
-    this.#beginSession = beginSession;
+    this.#sessions = new AppendSessions({
+      clock,
+      create: async () => ({ tickets: await beginSession(), open: new Set(), last: 0 }),
+      onBegun: () => this.#admit(),
+      onBeginFailed: (error) => {
+        for (const waiting of this.#waiting) waiting.refuse(error);
+      },
+    });
   }
 
   /**
@@ -58,13 +62,20 @@ export class TicketQueue {
    * @throws `AppendError` (`PAXAKOS_OVERLOADED`) if too many appends wait, and any error from `append` or from beginning a session.
    */
   run<Result>(append: (ticket: SessionTicket) => Promise<Result>, signal?: AbortSignal): Promise<Result> {
-    return this.#enqueue(append, signal, true);
+    return this.#enter({ append, signal, sessionInDoubt: undefined, hasExpired: false });
   }
 
-  #enqueue<Result>(append: Append<Result>, signal: AbortSignal | undefined, mayRenew: boolean): Promise<Result> {
+  #enter<Result>(call: Call<Result>): Promise<Result> {
+    const { signal } = call;
+    if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
+    if (this.#waiting.size >= waitingMax) return Promise.reject(overloaded());
+    const session = this.#waiting.size === 0 ? this.#sessionWithCapacity() : undefined;
+    return session === undefined ? this.#wait(call) : this.#use(session, call);
+  }
+
+  #wait<Result>(call: Call<Result>): Promise<Result> {
+    const { signal } = call;
     return new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
-      if (this.#waiting.size >= waitingMax) return reject(overloaded());
       const leave = (): void => {
         this.#waiting.delete(waiting);
         if (this.#waiting.size === 0) this.#waits.stop();
@@ -74,7 +85,7 @@ export class TicketQueue {
         since: this.#waits.now(),
         begin: (session) => {
           leave();
-          resolve(this.#use(session, append, mayRenew ? () => this.#enqueue(append, signal, false) : undefined));
+          resolve(this.#use(session, call));
         },
         refuse: (error) => {
           leave();
@@ -88,60 +99,49 @@ export class TicketQueue {
     });
   }
 
-  async #use<Result>(
-    session: OpenSession,
-    append: Append<Result>,
-    renew: (() => Promise<Result>) | undefined,
-  ): Promise<Result> {
+  async #use<Result>(session: OpenSession, call: Call<Result>): Promise<Result> {
     const ticket = session.tickets.next();
     session.last = ticket.number;
     session.open.add(ticket.number);
     try {
-      const result = await append(ticket);
+      const result = await call.append(ticket);
       if (this.#isPatient) this.#succeededAt = this.#waits.now();
       return result;
     } catch (error) {
-      if (!isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED')) throw error;
-      if (this.#session === session) this.#session = undefined;
-      if (renew === undefined || error.effect !== 'none') throw error;
+      if (!this.#sessions.onFailure(call, session, error)) throw error;
     } finally {
       session.tickets.acknowledge(ticket);
       session.open.delete(ticket.number);
-      session.usedAt = this.#clock.now();
+      if (session === this.#sessions.current) this.#sessions.noteUse();
       this.#admit();
     }
-    return await renew();
+    return await this.#enter(call);
   }
 
   #admit(): void {
     for (const next of this.#waiting) {
-      const now = this.#clock.now();
-      const session = this.#session;
-      if (session === undefined || (session.open.size === 0 && now - session.usedAt > idleMsMax)) return this.#renew();
-      // The limit `openMax` applies to the distance from the oldest open ticket, not to the number of open tickets. The nodes forget outcomes in the
-      // order of the ticket numbers, so they keep all outcomes after that ticket.
-      const [first = session.last + 1] = session.open;
-      // A few slow appends must not hold up all later ones. So if only a few are open, they keep this session, and later appends get a new session.
-      if (session.last + 1 - first >= openMax) return session.open.size <= stragglersMax ? this.#renew() : undefined;
+      const session = this.#sessionWithCapacity();
+      if (session === undefined) return;
       if (this.#waits.now() - Math.max(next.since, this.#succeededAt) >= waitMsMax) next.refuse(overloaded());
       else next.begin(session);
     }
   }
 
-  #renew(): void {
-    if (this.#isBeginning) return;
-    this.#isBeginning = true;
-    this.#beginSession().then(
-      (tickets) => {
-        this.#isBeginning = false;
-        this.#session = { tickets, open: new Set(), last: 0, usedAt: this.#clock.now() };
-        this.#admit();
-      },
-      (error: unknown) => {
-        this.#isBeginning = false;
-        for (const waiting of this.#waiting) waiting.refuse(error);
-      },
-    );
+  /** Returns the session of the next ticket. If there is none, `#admit` runs again when a ticket ends, or when a new session has begun. */
+  #sessionWithCapacity(): OpenSession | undefined {
+    const sessions = this.#sessions;
+    const session = sessions.current;
+    if (session !== undefined && (session.open.size > 0 || !sessions.isIdle)) {
+      // The limit `openMax` applies to the distance from the oldest open ticket, not to the number of open tickets. The nodes forget outcomes in the
+      // order of the ticket numbers, so they keep all outcomes after that ticket.
+      const [first = session.last + 1] = session.open;
+      if (session.last + 1 - first < openMax) return session;
+      // A few slow appends must not hold up all later ones. So if only a few are open, they keep this session, and later appends get a new session.
+      if (session.open.size > stragglersMax) return undefined;
+    }
+    sessions.retire();
+    sessions.begin();
+    return undefined;
   }
 }
 

@@ -2,7 +2,6 @@ import {
   AbortedError,
   type AppendError,
   type Clock,
-  DecorationAppendError,
   isPaxakosError,
   type Random,
   type RoundNum,
@@ -19,11 +18,11 @@ import {
   type SessionName,
   withEffect,
 } from '@paxakos/core/internal';
-import { isAppendError, QueueClock, randomId, whenAborted } from '@paxakos/core/plugin-kit';
-import { ticketLimits } from '@paxakos/requests/internal';
+import { QueueClock, randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { type AppendHistory, AppendSessions, errorAfter, ticketLimits } from '@paxakos/requests/internal';
 import { windowWeight } from '../wire/message-weight.ts';
 
-const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
+const { openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
 /** A new append is refused if the waiting entries exceed this size, and the oldest of them has waited for `waitMsMax`. */
 export const backlogBytesMax: number = 256 * 1_024 * 1_024;
 
@@ -50,7 +49,7 @@ export interface OrderedAppend<Result> {
   send(ticket: SessionTicket, spentMs: number): Promise<Result>;
 }
 
-interface Call extends SendQueueCaller {
+interface Call extends SendQueueCaller, AppendHistory<SessionName> {
   readonly append: OrderedAppend<unknown>;
   readonly queueEntry: QueuedAppend;
   /** The time of the call, on the `QueueClock`. */
@@ -58,22 +57,14 @@ interface Call extends SendQueueCaller {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
   unwatch: () => void;
-  hasExpired: boolean;
-  /**
-   * The session of an earlier attempt that may have taken effect. All further attempts must use it, because only that session
-   * detects the duplicate.
-   */
-  sessionInDoubt: SessionName | undefined;
 }
 
 /**
  * Sends the appends of a client's application, so that they take effect in the order of their calls (H123).
  *
- * A send queue (`SendQueue`) decides when each append is sent. This class adds the sessions, which detect duplicates, and the timeouts. `run`
+ * A send queue (`SendQueue`) decides when each append is sent. `AppendSessions` owns the sessions, and this class adds the timeouts. `run`
  * queues an append. If there is no session, the queue is held while a query fetches the round at which a new one begins. The queue then calls
  * `#send`. An append that arrives before its predecessor is sent again. An append whose session has expired is sent again once, in a new session.
- *
- * Invariant: once an attempt may have taken effect, the append never changes its session, because only that session detects the duplicate.
  */
 export class OrderedAppends {
   readonly watch: QueueWatch;
@@ -81,11 +72,9 @@ export class OrderedAppends {
   readonly #queue: SendQueue;
   readonly #waits: QueueClock;
   readonly #calls = new Set<Call>();
-  #session: SessionName | undefined;
-  #isBeginning = false;
+  readonly #sessions: AppendSessions<SessionName>;
   /** True after all waiting appends have been failed, until the next query for the round succeeds. The queue is held meanwhile. */
   #isHalted = false;
-  #usedAt = 0;
   /**
    * The ticket number of the last append that has failed, but may still take effect; 0 once a later append has succeeded. Until then, the session
    * must be kept, because only a later ticket of the same session stops the failed append from taking effect late.
@@ -102,6 +91,13 @@ export class OrderedAppends {
     this.#queue = new SendQueue({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
     this.#waits = new QueueClock(parts.clock, waitMsMax);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
+    this.#sessions = new AppendSessions({
+      clock: parts.clock,
+      create: () =>
+        parts.currentRound().then((since) => ({ session: randomId(parts.random), since, keepsOutcome: true })),
+      onBegun: () => this.#onSessionBegun(),
+      onBeginFailed: (error) => this.#failWaiting(error),
+    });
   }
 
   run<Result>(append: OrderedAppend<Result>): Promise<Result> {
@@ -111,7 +107,7 @@ export class OrderedAppends {
       if (kept?.hasEntered !== true && this.#isFull) return reject(overloaded());
       const startedAt = this.#parts.clock.now();
       if (this.#queue.size > 0) this.#beginWait();
-      else if (startedAt - this.#usedAt > idleMsMax) this.#resumeAfterIdle();
+      else if (this.#sessions.isIdle) this.#resumeAfterIdle();
       const call: Call = {
         append,
         entryType,
@@ -126,7 +122,7 @@ export class OrderedAppends {
         // This listener is for waiting appends only. A request that was sent listens to the signal itself.
         unwatch: whenAborted(signal, () => {
           if (call.queueEntry.state !== 'waiting') return;
-          const awaited = this.#isBeginning ? 'an answer from a member' : 'an earlier append';
+          const awaited = this.#sessions.isBeginning ? 'an answer from a member' : 'an earlier append';
           this.#fail(call, new AbortedError('none', signal?.reason, undefined, awaited));
         }),
       };
@@ -147,7 +143,7 @@ export class OrderedAppends {
    * sent twice, and its effect would be unknown if its session has expired.
    */
   #resumeAfterIdle(): void {
-    if (this.#lastInDoubt === 0) this.#session = undefined;
+    if (this.#lastInDoubt === 0) this.#sessions.retire();
     this.#beginSession();
   }
 
@@ -170,34 +166,27 @@ export class OrderedAppends {
 
   /** Fails the appends that wait, because they were meant for a cluster that the client has lost. */
   onLoss(error: Error): void {
-    this.#session = undefined;
+    this.#sessions.retire();
     this.#lastInDoubt = 0;
     this.#failWaiting(error);
   }
 
   #ask(call: Call): void {
-    if (this.#session === undefined || this.#isHalted) this.#beginSession();
+    if (this.#sessions.current === undefined || this.#isHalted) this.#beginSession();
     this.#queue.ask(call.queueEntry, call);
     if (call.queueEntry.state === 'waiting') this.#waits.enter();
   }
 
   #beginSession(): void {
-    if (this.#isBeginning) return;
-    this.#isBeginning = true;
+    if (this.#sessions.isBeginning) return;
     this.#queue.hold(true);
-    this.#parts.currentRound().then(
-      (since) => {
-        this.#isBeginning = false;
-        this.#session ??= { session: randomId(this.#parts.random), since, keepsOutcome: true };
-        this.#isHalted = false;
-        this.#progressAt = this.#waits.now();
-        this.#queue.hold(false);
-      },
-      (error: unknown) => {
-        this.#isBeginning = false;
-        this.#failWaiting(error);
-      },
-    );
+    this.#sessions.begin();
+  }
+
+  #onSessionBegun(): void {
+    this.#isHalted = false;
+    this.#progressAt = this.#waits.now();
+    this.#queue.hold(false);
   }
 
   #failWaiting(error: unknown): void {
@@ -210,7 +199,7 @@ export class OrderedAppends {
     const waitedMs = this.#waits.now() - Math.max(call.since, this.#progressAt);
     const outage = this.#outage;
     if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
-    const session = call.sessionInDoubt ?? (this.#session as SessionName);
+    const session = call.sessionInDoubt ?? (this.#sessions.current as SessionName);
     // `waitedMs` is subtracted from the timeout. It counts only the time since the queue last made progress, so an append that has waited behind
     // successful ones gets its full timeout.
     call.append.send(this.#queue.ticketOf(session, call.queueEntry), waitedMs).then(
@@ -227,14 +216,9 @@ export class OrderedAppends {
   #onFailure(call: Call, session: SessionName, error: unknown): void {
     const { signal } = call.append;
     const isOutOfTurn = isPaxakosError(error, 'PAXAKOS_OUT_OF_TURN');
-    const hasExpired = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED');
-    if (isAppendError(error) && error.effect === 'unknown') call.sessionInDoubt = session;
-    if (hasExpired && this.#session === session) this.#session = undefined;
+    const mayRenew = this.#sessions.onFailure(call, session, error);
     if (!isOutOfTurn) this.#noteResult(isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ? error : undefined);
-    if (hasExpired && this.#session === undefined && this.#queue.size > 1) this.#beginSession();
-    // If no attempt can have used the old ticket, it is safe to send the append again in a new session.
-    const mayRenew = hasExpired && call.sessionInDoubt === undefined && !call.hasExpired;
-    call.hasExpired ||= hasExpired;
+    if (call.hasExpired && this.#sessions.current === undefined && this.#queue.size > 1) this.#beginSession();
     if (isPaxakosError(error, 'PAXAKOS_ABORTED') && this.#queue.largeBytesBefore(call.queueEntry) > 0)
       return this.#fail(call, new AbortedError('none', signal?.reason, undefined, 'an earlier append'));
     if (!isOutOfTurn && !mayRenew) return this.#fail(call, error);
@@ -252,13 +236,13 @@ export class OrderedAppends {
     const isInDoubt = call.sessionInDoubt !== undefined;
     if (isInDoubt) this.#lastInDoubt = Math.max(this.#lastInDoubt, call.queueEntry.number);
     this.#end(call, false);
-    call.reject(isInDoubt ? inDoubt(error) : error);
+    call.reject(errorAfter(error, isInDoubt));
   }
 
   #end(call: Call, hasSucceeded: boolean): void {
     call.unwatch();
     this.#calls.delete(call);
-    this.#usedAt = this.#parts.clock.now();
+    this.#sessions.noteUse();
     const { kept } = call.append;
     if (kept === undefined) this.#queue.leave(call.queueEntry, hasSucceeded);
     else kept.onResult(hasSucceeded);
@@ -267,10 +251,4 @@ export class OrderedAppends {
     this.watch.stop();
     this.#outage = undefined;
   }
-}
-
-/** Returns the error with the effect `'unknown'`. Use it if the last attempt had no effect, but an earlier one may have had. */
-export function inDoubt(error: unknown): AppendError {
-  if (!isAppendError(error)) return new DecorationAppendError('unknown', error);
-  return error.effect === 'unknown' ? error : withEffect(error, 'unknown');
 }

@@ -1,4 +1,5 @@
 import type { Clock, NodeId } from '@paxakos/core/contracts';
+import { leavesDoubt } from '@paxakos/requests/internal';
 import type { AppendRequest, QueryRequest, RequestMessage } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import { blockBytesMin } from '../wire/message-weight.ts';
@@ -87,12 +88,9 @@ export class Transmission {
     return { id: this.id, floor, stamp, ...asked };
   }
 
-  /**
-   * Stops counting a copy that has certainly had no effect. That includes one with an expired ticket: a member reports such a ticket only if none of
-   * its own attempts can have used it.
-   */
+  /** Stops counting a copy that has certainly had no effect. */
   noteFailure({ error }: Failure): void {
-    if (error.effect === 'none' || error.code === 'PAXAKOS_SESSION_EXPIRED') this.#copies -= 1;
+    if (!leavesDoubt(error)) this.#copies -= 1;
   }
 
   /** Returns true if a request that the member lacks may be sent again at this tick, and then delays the resend after it. */

@@ -8,9 +8,8 @@ import type {
   Random,
   RoundNum,
 } from '@paxakos/core/contracts';
-import { isPaxakosError } from '@paxakos/core/contracts';
-import { type InternalHost, withEffect } from '@paxakos/core/internal';
-import { TicketQueue } from '@paxakos/requests/internal';
+import type { InternalHost } from '@paxakos/core/internal';
+import { errorAfter, TicketQueue } from '@paxakos/requests/internal';
 import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
 import type { InstalledRecipe } from '../contracts/installed-recipe.ts';
@@ -90,7 +89,7 @@ export class LocalLink implements ClusterLink {
     const { node } = this.#host;
     const tickets = new TicketQueue(this.clock, () => node.session());
     return (entry, signal) =>
-      tickets.run((session) => node.append(entry, { session, ...(signal && { signal }) }).catch(markUnused), signal);
+      tickets.run((session) => node.append(entry, { session, ...(signal && { signal }) }).catch(rethrow), signal);
   }
 
   reportTrouble(trouble: CommunicatorTrouble): void {
@@ -98,9 +97,8 @@ export class LocalLink implements ClusterLink {
   }
 }
 
-/** Rethrows the error, with the effect `'none'` for an expired ticket. `node.append` reports an expired ticket only if no attempt has used it. */
-function markUnused(error: unknown): never {
-  throw isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') ? withEffect(error, 'none') : error;
+function rethrow(error: unknown): never {
+  throw errorAfter(error, false);
 }
 
 /** Returns a deep copy. For plain data, this function is several times as fast as `structuredClone`. */
