@@ -40,7 +40,7 @@ export const callMutants = [
     'void appends?.descriptions.set(signal, description)',
     'void (description && appends?.descriptions.set(signal, description))',
   ]),
-  ...at('link/src/member/spare-signals', shared, [
+  ...at('requests/src/spare-signals', shared, [
     'H114 an append inherits an aborted signal',
     ' || spare.signal.aborted',
     '',

@@ -337,8 +337,8 @@ const ofRestores = [
     [
       [
         'H9 a client does not wait for the raise after a restore',
-        "if (entry.type !== 'lease/extend' && !gate.isOpen) await gate.opened(caller.signal);",
-        '',
+        "entry.type !== 'lease/extend' && !gate.isOpen",
+        'false',
       ],
     ],
     ['coordination', 'restore'],

@@ -154,6 +154,11 @@ export const orderMutants = [
     ['client', 'attempts'],
   ),
   ...mutantsOf(
+    'packages/requests/src/doubt.ts',
+    [['H51 an expired ticket hides an earlier copy', 'if (!isInDoubt) return', 'if (!isInDoubt || error) return']],
+    ['requests', 'doubt'],
+  ),
+  ...mutantsOf(
     'packages/requests/src/append-sessions.ts',
     [
       ['H51 an append in doubt gets a new ticket', 'append.sessionInDoubt === undefined && ', ''],

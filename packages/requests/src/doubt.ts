@@ -6,7 +6,7 @@ import { withEffect } from '@paxakos/core/internal';
 import { isAppendError } from '@paxakos/core/plugin-kit';
 
 /** Returns true if the copy that has failed with this error may have taken effect. */
-export function leavesDoubt({ code, effect }: { readonly code: string; readonly effect?: string }): boolean {
+export function leavesDoubt({ code, effect }: { readonly code: string; readonly effect: unknown }): boolean {
   return effect !== 'none' && code !== 'PAXAKOS_SESSION_EXPIRED';
 }
 

@@ -208,13 +208,8 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     this.#format.checkKey(key);
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
     checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
-    const step = {
-      kind: 'increment',
-      map: this.#format.name,
-      key,
-      by,
-      ...this.#format.checkedExpiry('increment', options),
-    } as const;
+    const { ttlMs, keepTtl = false } = this.#format.checkedExpiry('increment', options);
+    const step = { kind: 'increment', map: this.#format.name, key, by, ttlMs, keepTtl } as const;
     return increment(this.#parts, this.#format, step, checkedSignal('increment', options.signal));
   }
 

@@ -5,6 +5,8 @@ import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { restoreGateOf } from '../state/combined/restore-gate.ts';
 import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-names.ts';
+import { andThen } from './and-then.ts';
+
 /**
  * Installs `check` for the clients' lock and map entries whose types `isOwn` selects. `finish` may change an entry that has passed, just before it
  * is appended.
@@ -12,7 +14,7 @@ import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-n
 export function guardEntries(
   host: InternalHost<ClientsNeeds>,
   isOwn: (type: string) => boolean,
-  check: (entry: never, caller: ClientCaller) => Promise<AnyLogEntry>,
+  check: (entry: never, caller: ClientCaller) => AnyLogEntry | Promise<AnyLogEntry>,
   finish: (entry: AnyLogEntry) => AnyLogEntry = (entry) => entry,
 ): void {
   const { clients } = host.uses;
@@ -20,11 +22,14 @@ export function guardEntries(
   for (const names of [...Object.values(reservedNames), jobNames]) clients.interpret?.(meaningsOf(names));
   const gate = restoreGateOf(host);
   const empty = new CombinedState(undefined);
-  const admit = async (entry: AnyLogEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
-    const admitted = await check(entry as never, caller);
-    if (entry.type !== 'lease/extend' && !gate.isOpen) await gate.opened(caller.signal);
-    return finish(admitted);
-  };
+  const admit = (entry: AnyLogEntry, caller: ClientCaller): AnyLogEntry | Promise<AnyLogEntry> =>
+    andThen(
+      () => check(entry as never, caller),
+      (admitted) => {
+        const mustWait = entry.type !== 'lease/extend' && !gate.isOpen;
+        return mustWait ? gate.opened(caller.signal).then(() => finish(admitted)) : finish(admitted);
+      },
+    );
   clients.guard?.((entry, caller) =>
     isOwn(entry.type) && empty.coordinates(entry.type) ? admit(entry, caller) : undefined,
   );

@@ -1,5 +1,6 @@
 import { AbortedError, type Clock, type RoundNum } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
+import { type Cancellation, SpareSignals } from '@paxakos/requests/internal';
 import type { QueryRequest, WatchStanding } from '../wire/client-message.ts';
 import { type Answer, valueBytesOf } from '../wire/member-message.ts';
 
@@ -48,7 +49,7 @@ interface SharedRequest {
   /** The queries that share this request. The value is true if a query joined after the request was sent. */
   readonly waiters: Map<Waiter, boolean>;
   readonly bytes: number;
-  readonly cancel: AbortController;
+  readonly cancel: Cancellation;
   readonly standing: WatchStanding;
   /** The number of the oldest watch that shares this request. */
   number: number;
@@ -68,6 +69,7 @@ export interface OpenWatchesParts {
 export class OpenWatches {
   readonly #parts: OpenWatchesParts;
   readonly #watches = new WeakMap<AbortSignal, Watch>();
+  readonly #signals = new SpareSignals();
   readonly #requests = new Map<unknown, SharedRequest>();
   /** The shared answers that some waiters have not received yet. They are delivered in round-robin order. */
   readonly #deliveries = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
@@ -104,7 +106,7 @@ export class OpenWatches {
       key,
       waiters: new Map(),
       bytes: body.payload.length,
-      cancel: new AbortController(),
+      cancel: this.#signals.take(),
       standing: { answers: 0 },
       number: Number.POSITIVE_INFINITY,
     };
@@ -155,6 +157,7 @@ export class OpenWatches {
   #onAnswer(request: SharedRequest, answer: Success): void {
     if (request.waiters.size === 0) return;
     this.#remove(request);
+    this.#signals.giveBack(request.cancel);
     const [served, unserved]: [Waiter[], Waiter[]] = [[], []];
     for (const [waiter, isLate] of request.waiters)
       (isLate && isTooOld(answer.round, waiter.body) ? unserved : served).push(waiter);

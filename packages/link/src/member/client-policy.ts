@@ -6,6 +6,7 @@ import {
   type NodeId,
   type Sender,
 } from '@paxakos/core/contracts';
+import { isThenable } from '@paxakos/core/internal';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
 import { escapeText, showText } from '@paxakos/settings';
@@ -105,7 +106,7 @@ export class ClientPolicy {
   }
 
   /**
-   * Returns the entry that the member appends for a client. Throws or rejects if the entry is refused. If no guard and no `authorize` applies,
+   * Returns the entry that the member appends for a client. Throws or rejects if the entry is refused. If no check has to wait,
    * returns the entry without a promise, so that it need not wait in a queue.
    */
   admit(entry: AnyLogEntry, caller: ClientCaller): AnyLogEntry | Promise<AnyLogEntry> {
@@ -113,7 +114,7 @@ export class ClientPolicy {
     if (typeof type !== 'string') throw new InvalidError('entry.type', type, 'pass a string');
     for (const guard of this.#guards) {
       const admitted = guard(entry, caller);
-      if (admitted !== undefined) return Promise.resolve(admitted);
+      if (admitted !== undefined) return isThenable(admitted) ? Promise.resolve(admitted) : admitted;
     }
     if (guardedTypes.test(type))
       throw new InvalidError(

@@ -1,11 +1,11 @@
 import type { Clock, DecorationProblem, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { RequestTable } from '@paxakos/requests';
+import { type Cancellation, SpareSignals } from '@paxakos/requests/internal';
 import { isNewWatch, openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import { ArrivalOrder } from './arrival-order.ts';
 import type { QueryQueue } from './query-scheduler.ts';
-import { type Cancellation, SpareSignals } from './spare-signals.ts';
 
 /**
  * The limits of one member: the number of its clients, and the number and the total size of their calls. Watches have
@@ -182,7 +182,7 @@ export class ClientTable {
   begin(client: KnownClient, message: RequestMessage): RunningRequest {
     const { id, payload, type } = message;
     const request = {
-      cancel: type === 'append' ? this.#signals.take() : new AbortController(),
+      cancel: this.#signals.take(),
       bytes: payload.length,
       isAppend: type === 'append',
       isWatch: isWatch(message),
@@ -205,9 +205,9 @@ export class ClientTable {
     client.running.delete(id);
     client.digest = toggled(client.digest, id);
     count(request.isWatch ? this.#watches : this.#calls, -1, request.bytes);
+    this.#signals.giveBack(request.cancel);
     if (!request.isAppend) return;
     count(this.#calls, 1, bytesOf(answer));
-    this.#signals.giveBack(request.cancel);
     client.appends.answer(id, answer, this.#clock.now());
   }
 

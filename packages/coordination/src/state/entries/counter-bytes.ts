@@ -11,7 +11,9 @@ export function bytesOfNumber(number: number): Uint8Array {
 
 /** Returns `undefined` if the bytes are not a number. */
 export function numberOfBytes(bytes: Uint8Array): number | undefined {
-  const text = bytes.length > textLengthMax ? '' : String.fromCharCode(...bytes);
+  if (bytes.length > textLengthMax) return undefined;
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
   return /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/.test(text) ? Number(text) : undefined;
 }
 

@@ -451,9 +451,11 @@ export class MapTable {
     const count = sumOf(item === undefined ? 0 : numberOfBytes(item.value), by);
     if (typeof count === 'string') return { type: count };
     const ttlMs = newTtlMs ?? item?.ttlMs;
-    const operation = { map, key, value: bytesOfNumber(count), keepTtl, ...(ttlMs !== undefined && { ttlMs }) };
+    const value = bytesOfNumber(count);
+    const operation = ttlMs === undefined ? { map, key, value, keepTtl } : { map, key, value, keepTtl, ttlMs };
     const outcome = this.#transact({ conditions: [], operations: [operation] });
-    return outcome.limited === undefined ? { ...outcome, count } : outcome;
+    // The spread comes last, because V8 would otherwise create a hidden class for each outcome.
+    return outcome.limited === undefined ? { count, ...outcome } : outcome;
   }
 
   #deletePrefix({ map, key: prefix, upTo, cursor }: PrefixDeletion): CallOutcome {

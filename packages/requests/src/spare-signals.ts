@@ -10,7 +10,7 @@ const usesMax = 8;
 /** Cancels one request. */
 export interface Cancellation {
   readonly signal: AbortSignal;
-  abort(): void;
+  abort(reason?: unknown): void;
 }
 
 class SpareSignal implements Cancellation {
@@ -19,16 +19,16 @@ class SpareSignal implements Cancellation {
   uses = 0;
 
   constructor() {
-    // This permanent registration keeps the shared listener of `whenAborted` attached, so that no append has to add it again.
+    // This permanent registration keeps the shared listener of `whenAborted` attached, so that no request has to add it again.
     whenAborted(this.signal, () => {});
   }
 
-  abort(): void {
-    this.#controller.abort();
+  abort(reason?: unknown): void {
+    this.#controller.abort(reason);
   }
 }
 
-/** A pool of abort signals, which appends reuse. Creating a signal and its listeners would take a sixth of the time of an append. */
+/** A pool of abort signals, which requests reuse. Creating a signal and its listeners would take a sixth of the time of a request. */
 export class SpareSignals {
   readonly #spares: SpareSignal[] = [];
 
