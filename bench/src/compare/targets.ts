@@ -111,7 +111,7 @@ function idleMemory(mbMax: number): Target {
 
 const busTitles = { nats: 'NATS', redis: 'Redis', zmq: 'ZeroMQ' };
 
-/** Lone calls and the calls of clients only compare (decision 45). */
+/** With three nodes, lone calls and the calls of clients only compare (decision 45). */
 const targets: readonly Target[] = [
   rate('append-1024', '`createNode`, 16 B, 1,024 in flight', 'floor-1024'),
   rate('append-64', '`createNode`, 16 B, 64 in flight', 'floor-64'),
