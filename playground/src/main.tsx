@@ -2,6 +2,8 @@
 import { render } from 'preact';
 import { Player } from './engine/player.ts';
 import { App } from './page/app.tsx';
+import { listenToKeys } from './page/keyboard.ts';
+import { RunHistory } from './page/run-history.ts';
 import './page/styles/theme.css';
 import './page/styles/layout.css';
 import './page/styles/stage.css';
@@ -9,13 +11,10 @@ import './page/styles/panels.css';
 
 const player = new Player();
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+const runHistory = new RunHistory(player, () => !reducedMotion.matches);
+const open = (fragment: string): void => runHistory.open(fragment);
 const root = document.getElementById('root') as HTMLElement;
 const draw = (): void => render(<App player={player} isStill={reducedMotion.matches} open={open} />, root);
-
-function open(fragment: string): void {
-  history.replaceState(null, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
-  void player.open(fragment, !reducedMotion.matches);
-}
 
 /** A replay shows its progress at this interval. More frames would take the processor from the replay. */
 const progressMs = 300;
@@ -37,15 +36,6 @@ function frame(now: number): void {
 
 player.onChange = requestFrame;
 setInterval(() => player.replay && requestFrame(), progressMs);
-addEventListener('hashchange', () => open(location.hash.slice(1)));
-addEventListener('keydown', (event) => {
-  // These keys keep their usual meaning in a control that uses them.
-  const { altKey, ctrlKey, key, metaKey, target } = event;
-  if (altKey || ctrlKey || metaKey || (target as Element).matches('input, select')) return;
-  if (key === ' ' && target === document.body) player.setPlaying(!player.isPlaying);
-  else if (key === 'ArrowLeft' || key === 'ArrowRight') void player.step(key === 'ArrowLeft' ? -1 : 1);
-  else return;
-  event.preventDefault();
-});
-open(location.hash.slice(1));
+listenToKeys(player);
+void runHistory.showCurrent();
 requestFrame();

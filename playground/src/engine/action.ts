@@ -63,6 +63,9 @@ export const actionKinds = Object.keys(grammar) as readonly ActionKind[];
 /** Returns the values that each argument of a kind can have. */
 export const choicesOf = (kind: ActionKind): readonly (readonly (string | number)[])[] => grammar[kind];
 
+/** A node reads its decorations and their options only when it starts. */
+export const restartsAll = ([kind]: Action): boolean => kind === 'on' || kind === 'off' || kind in optionChoices;
+
 /** Returns the action that these words spell, or `undefined` if there is none. */
 export function actionOf([first, ...words]: readonly string[]): Action | undefined {
   const kind = actionKinds.find((each) => each === first);

@@ -49,6 +49,8 @@ export class Machine {
   #log: LogWatch;
   #phase: Exclude<NodeView['process'], 'paused'> = 'stopped';
   #life: Life | undefined;
+  /** True if the last process ended with a corrupted state. */
+  #wasCorrupted = false;
   process: Process | undefined;
 
   constructor(world: World, id: NodeId, onStarted: (process: Process) => void) {
@@ -148,6 +150,8 @@ export class Machine {
     const { life, node } = process;
     if (!life.isAlive) return;
     [this.process, this.#phase] = [process, 'up'];
+    if (this.#wasCorrupted && !this.#isCorrupted)
+      this.#world.note('warning', this.id, 'lost its corruption in the restart, because it was only in memory');
     const touch = (): void => void this.#world.touched.add(this.id);
     touch();
     node.catchUp?.onProgress(touch);
@@ -170,6 +174,7 @@ export class Machine {
       return next?.();
     }
     if (this.#phase === 'stopping') return;
+    this.#wasCorrupted = this.#isCorrupted;
     this.#phase = 'stopping';
     this.#world.call(process.life, 'node.stop()', async () => {
       await process.node.stop();
@@ -185,6 +190,7 @@ export class Machine {
   /** Kills the process, and replaces the disk with an empty one. */
   wipe(): void {
     this.kill();
+    this.#wasCorrupted = false;
     [this.#disk, this.#log, this.#phase] = [new Disk(), this.#newLog(), 'wiped'];
     this.#world.observe({ type: 'forgot', disk: this.id });
   }
@@ -197,9 +203,15 @@ export class Machine {
   #end(phase: 'killed' | 'stopped'): void {
     const life = this.#life;
     if (life === undefined || !life.isAlive) return;
+    // A node that has stopped cleanly no longer shows its state, so `stop` has looked at it.
+    if (this.#phase === 'up') this.#wasCorrupted = this.#isCorrupted;
     life.end();
     [this.process, this.#phase] = [undefined, phase];
     this.#world.observe({ type: 'ended', life, how: phase === 'killed' ? 'crash' : 'stop' });
+  }
+
+  get #isCorrupted(): boolean {
+    return this.view.state?.isCorrupted === true;
   }
 
   get view(): NodeView {

@@ -40,6 +40,13 @@ export function parsePermalink(fragment: string): Permalink {
   };
 }
 
+/** Reads `tour=NAME`, or `tour=NAME&at=5000` for a moment of that tour. Throws a `LinkError` if the time is malformed. */
+export function parseTourLink(fragment: string): { readonly name: string | null; readonly at: number | undefined } {
+  const fields = new URLSearchParams(fragment);
+  const at = fields.has('at') ? wholeNumber('its time', fields.get('at'), 0, runMsMax) : undefined;
+  return { name: fields.get('tour'), at };
+}
+
 function scriptOf(text: string): TimedAction[] {
   const items = text === '' ? [] : text.split('_');
   if (items.length > actionsMax)

@@ -1,12 +1,12 @@
 import { type Chapter, record, type Tour } from '../tours/tour.ts';
 import { tours } from '../tours/tours.ts';
-import type { Action } from './action.ts';
+import { type Action, restartsAll } from './action.ts';
 import { isTelling } from './cargo.ts';
 import { actionsMax } from './limits.ts';
-import { formatPermalink, LinkError, parsePermalink, quoted } from './permalink.ts';
+import { formatPermalink, LinkError, parsePermalink, parseTourLink, quoted } from './permalink.ts';
 import { Run } from './run.ts';
 import { environmentChoices } from './settings.ts';
-import type { Moment } from './view.ts';
+import { corruptedIds, type Moment } from './view.ts';
 
 export const speeds = [0.05, 0.1, 0.25, 0.5, 1, 2] as const;
 const speedAtFirst = 0.25;
@@ -71,13 +71,13 @@ export class Player {
     return { from: chapters?.[0]?.from ?? 0, to: chapters?.at(-1)?.to ?? this.run.end };
   }
 
-  /** Opens the fragment of a URL: a permalink, `tour=NAME`, or nothing for a new run. A bad link gives a new run and a notice. */
+  /** Opens the fragment of a URL: a permalink, `tour=NAME`, a bookmark, or nothing for a new run. A bad link gives a new run and a notice. */
   open(fragment: string, autoplays = true): Promise<void> {
     this.replay?.run.abandon();
     return this.#enqueue(async () => {
       this.notice = undefined;
       try {
-        if (fragment.startsWith('tour=')) await this.#openTour(fragment.slice('tour='.length), autoplays);
+        if (fragment.startsWith('tour=')) await this.#openTour(fragment, autoplays);
         else await this.#openRun(fragment || firstScene, autoplays && fragment === '');
       } catch (error) {
         if (!(error instanceof LinkError)) throw error;
@@ -91,8 +91,13 @@ export class Player {
   async permalink(): Promise<string> {
     this.setPlaying(false);
     await this.#enqueue(() => this.#moveTo(Math.ceil(this.time)));
-    const { seed, script } = this.run;
-    return formatPermalink({ seed, script, at: this.time, fingerprint: this.moment.fingerprint });
+    return this.#permalinkAt(this.time);
+  }
+
+  /** The fragment that restores the shown moment, within its tour if there is one. Unlike `permalink`, it needs no time and does not pause. */
+  get bookmark(): string {
+    const at = Math.floor(this.time);
+    return this.tour === undefined ? this.#permalinkAt(at) : `tour=${this.tour.name}&at=${at}`;
   }
 
   setPlaying(isPlaying: boolean): void {
@@ -170,19 +175,28 @@ export class Player {
         // The last chapter of a tour ends one millisecond before its run.
         if (head - at > 1) this.notice = `The run has forked at ${seconds(at)}. Its former future is gone.`;
       }
+      if (restartsAll(action) && corruptedIds(this.moment).length > 0)
+        this.notice = 'This change restarts all nodes. That erases a corruption, unless a snapshot has stored it.';
       this.leaveTour();
       await this.run.act(action);
       await this.#moveTo(at);
     });
   }
 
-  async #openTour(name: string, autoplays: boolean): Promise<void> {
+  #permalinkAt(at: number): string {
+    const { recording, script, seed } = this.run;
+    return formatPermalink({ seed, script, at, fingerprint: recording.momentAt(at).fingerprint });
+  }
+
+  async #openTour(fragment: string, autoplays: boolean): Promise<void> {
+    const { at, name } = parseTourLink(fragment);
     const tour = tours.find((each) => each.name === name);
     if (tour === undefined) throw new LinkError(`there is no tour ${quoted(name)}`);
     const { chapters, run } = await record(tour);
     [this.run, this.tour] = [run, { ...tour, chapters }];
     this.showChapter(0);
-    this.isPlaying = autoplays;
+    this.isPlaying = autoplays && at === undefined;
+    if (at !== undefined) await this.#moveTo(at);
   }
 
   async #openRun(fragment: string, plays: boolean): Promise<void> {

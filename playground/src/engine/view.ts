@@ -139,6 +139,9 @@ export const linkName = (one: string, other: string): string => (one < other ? o
 
 export const isRunning = ({ process }: NodeView): boolean => !['stopped', 'killed', 'wiped'].includes(process);
 
+export const corruptedIds = ({ nodes }: Moment): NodeId[] =>
+  nodes.filter(({ state }) => state?.isCorrupted).map(({ id }) => id);
+
 /** Returns the node that leads and has got furthest. A paused or cut-off node may wrongly believe that it still leads. */
 export function leaderOf({ nodes }: Moment): NodeView | undefined {
   const leading = nodes.filter(({ process, status }) => process === 'up' && status === 'leading');

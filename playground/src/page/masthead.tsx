@@ -6,7 +6,7 @@ import { tours } from '../tours/tours.ts';
 import { Icon } from './icon.tsx';
 
 async function copyLink(player: Player): Promise<void> {
-  history.replaceState(null, '', `#${await player.permalink()}`);
+  history.replaceState(history.state, '', `#${await player.permalink()}`);
   try {
     await navigator.clipboard.writeText(location.href);
     player.notice = 'Link copied. It restores this run at this moment.';

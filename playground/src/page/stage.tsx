@@ -3,7 +3,7 @@ import type { Action } from '../engine/action.ts';
 import { masterLeaseMs } from '../engine/decorations.ts';
 import type { Player } from '../engine/player.ts';
 import type { NodeId } from '../engine/settings.ts';
-import { type DatabaseView, type JobRun, linkName, type Moment, type NodeView } from '../engine/view.ts';
+import { corruptedIds, type DatabaseView, type JobRun, linkName, type Moment, type NodeView } from '../engine/view.ts';
 import { FlightLegend, Flights } from './flights.tsx';
 import {
   badgesBox,
@@ -43,7 +43,7 @@ export function Stage({ isStill, player, select, selected }: StageProps): JSX.El
     <section class="panel stage" aria-label="Cluster">
       <header>
         <h2>Cluster</h2>
-        <Verdict violation={moment.violation} />
+        <Verdict moment={moment} />
       </header>
       <div class="arena">
         <div class="board">
@@ -83,11 +83,22 @@ export function Stage({ isStill, player, select, selected }: StageProps): JSX.El
   );
 }
 
-function Verdict({ violation }: { readonly violation: string | undefined }): JSX.Element {
+function Verdict({ moment }: { readonly moment: Moment }): JSX.Element {
+  const { violation } = moment;
+  const corrupted = corruptedIds(moment);
   if (violation !== undefined)
     return (
       <p class="verdict tone-bad" role="alert" title={violation}>
         <Icon name="warning" /> Please report this link. {violation}
+      </p>
+    );
+  if (corrupted.length > 0)
+    return (
+      <p
+        class="verdict tone-bad"
+        title="Paxos keeps the logs equal, but cannot protect memory. That is the job of verify."
+      >
+        <Icon name="warning" /> Wrong reads: {corrupted.join(', ')} corrupted
       </p>
     );
   return (
@@ -113,10 +124,11 @@ function Links({ act, moment: { cuts, nodes }, places }: LinksProps): JSX.Elemen
     const line = `M${from.x} ${from.y}L${to.x} ${to.y}`;
     const { x, y } = between(from, to, 0.5);
     return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard has the buttons of the panel
       <g
         key={name}
         class={isCut ? 'link cut' : 'link'}
-        onPointerUp={() => act(isCut ? ['mend', one, other] : ['cut', one, other])}
+        onClick={() => act(isCut ? ['mend', one, other] : ['cut', one, other])}
       >
         <title>{`${isCut ? 'Mend' : 'Cut'} the link from ${one} to ${other}`}</title>
         <path class="target" d={line} />

@@ -22,8 +22,19 @@ export class PlaygroundPage {
       await page.close();
       if (problems.length > 0) throw new Error(problems.join('\n'));
     });
-    await page.locator('main:not([data-time="0"])').waitFor();
-    return new PlaygroundPage(page);
+    const playground = new PlaygroundPage(page);
+    await playground.opened();
+    return playground;
+  }
+
+  /** Waits until a page that has just been loaded shows its run. */
+  opened() {
+    return this.page.locator('main:not([data-time="0"])').waitFor();
+  }
+
+  /** Waits until the page has drawn the frame that an input has asked for. */
+  drawn() {
+    return this.page.evaluate(() => new Promise(requestAnimationFrame));
   }
 
   button(name: string) {

@@ -131,6 +131,98 @@ test.serial('the keyboard reaches the controls, shows its focus, and moves the t
   t.true((await playground.time()) > 3_000);
 });
 
+test.serial('the space bar plays and pauses after a click, and presses a button that Tab has reached', async (t) => {
+  const playground = await open(t);
+  const { page } = playground;
+  const clicks = [playground.button('Append'), playground.button('Light or dark'), page.getByRole('slider')];
+  for (const control of clicks) {
+    await control.click();
+    for (const label of ['Pause time', 'Play']) {
+      await page.keyboard.press('Space');
+      await playground.drawn();
+      t.true(await playground.button(label).isVisible(), label);
+    }
+  }
+  await playground.seek(19_000);
+  t.deepEqual(await playground.counters(), ['10', '10', '10', '10', '10']);
+  await playground.click('Select node b');
+  do await page.keyboard.press('Tab');
+  while ((await textOf(page.locator(':focus'))) !== 'Kill');
+  await page.keyboard.press('Space');
+  await page.locator('[data-node="b"][data-status="killed"]').waitFor();
+  t.true(await playground.button('Play').isVisible());
+});
+
+test.serial('only a click of the main button cuts a link', async (t) => {
+  const playground = await open(t);
+  const { mouse } = playground.page;
+  const middleOf = async (link: string) => {
+    const found = playground.page.locator('.link', { hasText: `link from ${link}` });
+    const { height = 0, width = 0, x = 0, y = 0 } = (await found.boundingBox()) ?? {};
+    return [x + width / 2, y + height / 2] as const;
+  };
+  await mouse.click(...(await middleOf('a to b')), { button: 'right' });
+  await mouse.click(...(await middleOf('b to c')), { button: 'middle' });
+  // A drag that only ends on a link is no click.
+  await mouse.down();
+  await mouse.move(...(await middleOf('a to e')));
+  await mouse.up();
+  await mouse.click(...(await middleOf('d to e')));
+  await playground.page.getByRole('log').getByText('link d–e cut').waitFor();
+  t.deepEqual(await playground.page.locator('.link.cut').allTextContents(), ['Mend the link from d to e']);
+});
+
+test.serial('a reload, Back and Forward each return to the run as it was left', async (t) => {
+  const playground = await open(t);
+  const { page } = playground;
+  const sight = async () => ({ time: await playground.time(), ...(await playground.picture()) });
+  await playground.click('Append', 'Kill');
+  await playground.seek(4_321);
+  const own = await sight();
+  await page.reload();
+  await playground.opened();
+  t.deepEqual(await sight(), own);
+
+  await playground.click('A corrupted state', 'Skip', 'Next', 'Skip');
+  await playground.button('Next').waitFor();
+  const tour = await sight();
+  await page.goBack();
+  await page.getByText('Try to break them').waitFor();
+  t.deepEqual(await sight(), own);
+  await page.goForward();
+  await page.getByText('Step 2 of').waitFor();
+  t.deepEqual(await sight(), tour);
+
+  await page.getByRole('link', { name: 'Manual' }).click();
+  await page.getByRole('heading', { name: 'The manual' }).waitFor();
+  await page.goBack();
+  await playground.opened();
+  t.deepEqual(await sight(), tour);
+});
+
+test.serial('the verdict names each corrupted node, until verify has repaired it', async (t) => {
+  const playground = await open(t);
+  const verdict = () => textOf(playground.page.locator('.verdict'));
+  await playground.click('Select node c', 'Corrupt state', 'Select node e', 'Corrupt state');
+  await playground.seek(4_000);
+  t.regex(await verdict(), /Wrong reads: c, e corrupted/);
+  await playground.click('Verify now');
+  await playground.seek(12_000);
+  t.regex(await verdict(), /Safety checks hold/);
+});
+
+test.serial('a switch says that its restart erases a corruption, and so does the journal', async (t) => {
+  const playground = await open(t, 'v=1&seed=1&at=3000&do=0.off.verify_100.append.a_2900.corrupt.c');
+  const { page } = playground;
+  await playground.click('Decorations');
+  await page.getByRole('switch', { name: /^verify/ }).click();
+  await page.getByRole('switch', { name: /^verify/, checked: true }).waitFor();
+  t.regex(await textOf(page.getByRole('status')), /restarts all nodes.*erases a corruption/);
+  await playground.seek(6_000);
+  t.deepEqual(await playground.counters(), ['9', '9', '9', '9', '9']);
+  t.is((await playground.journal()).match(/[a-e](?= +lost its corruption)/g)?.join(), 'c');
+});
+
 test.serial('with reduced motion, the page waits, and the theme follows the system until it is switched', async (t) => {
   const playground = await open(t, '', { reducedMotion: 'reduce', colorScheme: 'dark' });
   const background = () => playground.page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);

@@ -4,7 +4,7 @@ import test from 'ava';
 import { Cluster } from '../../src/engine/cluster.ts';
 import { Run } from '../../src/engine/run.ts';
 import { decorationNames, initialSettings, switched } from '../../src/engine/settings.ts';
-import { leaderOf } from '../../src/engine/view.ts';
+import { corruptedIds, leaderOf } from '../../src/engine/view.ts';
 import { callsOf, nodeAt, runOf } from './runs.ts';
 
 /** Switches decorations at time 0. Node a then leads before 2,000 ms, because it appends first. The first amounts are 9, 1 and 9. */
@@ -51,6 +51,24 @@ test('without catchUp, a node that verify has ejected gets its state from the sn
   t.like(nodeAt(run, 2_599, 'c'), { status: 'disoriented', state: undefined });
   t.like(nodeAt(run, 2_700, 'c'), { status: 'following', state: { total: 10, isCorrupted: false } });
   t.is(run.present.violation, undefined);
+});
+
+test('the journal says if a restart has erased a corruption, and is silent if a snapshot has kept it', async (t) => {
+  const losersOf = async (actions: string, until: number) => {
+    const run = await runOf(`${start('0.off.verify')}_2000.corrupt.c_${actions}`, until);
+    const losers = run.recording.notes.filter(({ text }) => text.startsWith('lost its corruption'));
+    return { losers: losers.map(({ who }) => who), corrupted: corruptedIds(run.present) };
+  };
+  const erased = { losers: ['c'], corrupted: [] };
+  t.deepEqual(await losersOf('2100.kill.c_2200.restart.c_2400.kill.c_2500.restart.c', 2_800), erased);
+  t.deepEqual(await losersOf('2100.on.verify_2100.on.maps', 2_500), erased);
+  // A clean stop takes a snapshot.
+  t.deepEqual(await losersOf('2100.restart.c', 2_600), { losers: [], corrupted: ['c'] });
+});
+
+test('a corruption shows even before the first entry', async (t) => {
+  const run = await runOf('0.delay.10_0.off.ensureLeadership_1000.corrupt.c', 1_100);
+  t.deepEqual(corruptedIds(run.present), ['c']);
 });
 
 test('a schedule runs on the virtual clock, and switches on what it needs', async (t) => {
