@@ -1,21 +1,16 @@
 import { join } from 'node:path';
 import { slugOf } from '@paxakos/scripts/tidy/links.mjs';
-import { defineConfig, type MarkdownEnv, type MarkdownRenderer } from 'vitepress';
+import { defineConfig } from 'vitepress';
 import { renderLikeGitHub } from '../src/github-markdown.ts';
 import { navigationOf } from '../src/navigation.ts';
 import { readRepository } from '../src/repository.ts';
+import { searchOptions } from '../src/search.ts';
 import { restaging, stage } from '../src/staging.ts';
 
 const base = `${process.env.PAXAKOS_SITE_BASE ?? ''}/`.replace(/\/+$/, '/');
 const logo = 'playground/src/page/logo.svg';
 const repository = readRepository();
 const srcDir = join(repository.root, 'site/build/pages');
-
-/** Of the API, the search knows only the exported names. All its text would make the index too large to load. */
-function renderForSearch(text: string, env: MarkdownEnv, markdown: Pick<MarkdownRenderer, 'render'>): string {
-  const searched = env.relativePath.startsWith('api/') ? (text.match(/^#{1,3} .+$/gm) ?? []).join('\n\n.\n\n') : text;
-  return markdown.render(searched, { ...env, isForSearch: true });
-}
 
 await stage(repository, srcDir);
 
@@ -44,7 +39,7 @@ export default defineConfig({
     ...navigationOf(repository),
     logo: `/${logo}`,
     outline: [2, 3],
-    search: { provider: 'local', options: { _render: renderForSearch } },
+    search: { provider: 'local', options: searchOptions },
     ...(repository.url && { socialLinks: [{ icon: 'github', link: repository.url }] }),
   },
   vite: { plugins: [restaging(repository, srcDir)], build: { chunkSizeWarningLimit: 2_000 } },

@@ -4,27 +4,29 @@ import { growths } from '../compare/cases.ts';
 import { figure, type Report, rateOf, timeOf } from '../compare/report.ts';
 import { growthRatioMax } from '../compare/targets.ts';
 
-const width = 760;
-const rowHeight = 22;
+/** A phone shows a plot of this width at almost its full size. So each label stands above its bar, and a title has two lines. */
+const width = 360;
+const [margin, titleHeight, rowHeight] = [12, 52, 34];
 const [ownColour, otherColour, missColour] = ['#2f81f7', '#8b949e', '#e5534b'];
 
 /** A plot brings its own background, so that it is readable even if the page has another theme than the system. */
 const style =
-  'svg { color: #1f2328; font: 13px system-ui, sans-serif } .back { fill: #fff } ' +
+  'svg { color: #1f2328; font: 14px system-ui, sans-serif } .back { fill: #fff } ' +
   '@media (prefers-color-scheme: dark) { svg { color: #e6edf3 } .back { fill: #0d1117 } }';
+
+const timeSubtitle = 'median time (shorter is better)';
 
 /** A group of bars with a common scale. `bars` has the label of each case. */
 interface Panel {
   readonly title: string;
+  readonly subtitle: string;
   readonly isTime?: boolean;
   readonly bars: Readonly<Record<string, string>>;
 }
 
 const appendPanels: readonly Panel[] = [1_024, 64, 1].map((inFlight) => ({
-  title:
-    inFlight === 1
-      ? 'One append at a time: median time'
-      : `Appends per second, ${inFlight.toLocaleString('en')} in flight`,
+  title: inFlight === 1 ? 'One append at a time' : 'Appends per second',
+  subtitle: inFlight === 1 ? timeSubtitle : `${inFlight.toLocaleString('en')} in flight`,
   isTime: inFlight === 1,
   bars: {
     [`floor-${inFlight}`]: 'the floor',
@@ -38,21 +40,25 @@ const appendPanels: readonly Panel[] = [1_024, 64, 1].map((inFlight) => ({
 const [leader, client, redlock] = ['paxakos, leader', 'paxakos, client', 'Redlock (no disk)'];
 const coordinationPanels: readonly Panel[] = [
   {
-    title: 'Locks taken and released per second, 64 in flight',
+    title: 'Locks taken and released per second',
+    subtitle: '64 in flight',
     bars: { locks: leader, 'client-locks': client, 'etcd-locks': 'etcd', 'redlock-locks': redlock },
   },
   {
-    title: 'One lock at a time: median time',
+    title: 'One lock at a time',
+    subtitle: timeSubtitle,
     isTime: true,
     bars: { 'client-lock': client, 'etcd-lock': 'etcd', 'redlock-lock': redlock },
   },
   {
-    title: 'Ten locks a second, in new processes: median time',
+    title: 'Ten locks a second, in new processes',
+    subtitle: timeSubtitle,
     isTime: true,
     bars: { 'cold-lock': client, 'etcd-cold-lock': 'etcd', 'redlock-cold-lock': redlock },
   },
   {
-    title: 'Sets per second, 64 in flight',
+    title: 'Sets per second',
+    subtitle: '64 in flight',
     bars: {
       set: leader,
       'client-set': client,
@@ -62,7 +68,8 @@ const coordinationPanels: readonly Panel[] = [
     },
   },
   {
-    title: 'Gets per second, 64 in flight',
+    title: 'Gets per second',
+    subtitle: '64 in flight',
     bars: {
       'client-get': client,
       'etcd-get': 'etcd',
@@ -89,30 +96,34 @@ export function plotsOf(report: Report): Readonly<Record<string, string>> {
 
 type Drawing = Plot.PlotOptions & { readonly height: number };
 
-const titleOf = (text: string, marginLeft: number, marginTop: number): Plot.Markish =>
-  Plot.text([text], { frameAnchor: 'top-left', dx: 12 - marginLeft, dy: 12 - marginTop, fontWeight: 'bold' });
+function titleOf(title: string, subtitle: string, marginLeft: number, marginTop: number): Plot.Markish {
+  const corner = { frameAnchor: 'top-left', dx: margin - marginLeft } as const;
+  return [
+    Plot.text([title], { ...corner, dy: margin - marginTop, fontWeight: 'bold' }),
+    Plot.text([subtitle], { ...corner, dy: margin + 18 - marginTop }),
+  ];
+}
 
-function barsOf({ title, isTime, bars }: Panel, { samples }: Report): Drawing {
+function barsOf({ title, subtitle, isTime, bars }: Panel, { samples }: Report): Drawing {
   const rows = Object.entries(bars).flatMap(([name, label]) => {
     const all = samples[name];
     return all === undefined ? [] : [{ label, value: isTime ? timeOf(all) : rateOf(all) }];
   });
   type Row = (typeof rows)[number];
-  const [marginLeft, marginTop] = [190, 32];
   const fill = ({ label }: Row): string => (label.startsWith('paxakos') ? ownColour : otherColour);
   const text = ({ value }: Row): string => `${figure(value)}${isTime ? ' ms' : ''}`;
+  const aboveBar = { y: 'label', dy: -6 };
   return {
-    height: marginTop + rows.length * rowHeight + 6,
-    marginLeft,
-    marginTop,
-    marginRight: 90,
-    marginBottom: 6,
+    height: titleHeight + rows.length * rowHeight + margin,
+    margin,
+    marginTop: titleHeight,
     x: { axis: null },
-    y: { domain: rows.map(({ label }) => label), label: null, tickSize: 0 },
+    y: { axis: null, domain: rows.map(({ label }) => label), padding: 0 },
     marks: [
-      titleOf(`${title}${isTime ? ' (shorter is better)' : ''}`, marginLeft, marginTop),
-      Plot.barX(rows, { x: 'value', y: 'label', fill }),
-      Plot.text(rows, { x: 'value', y: 'label', text, textAnchor: 'start', dx: 6 }),
+      titleOf(title, subtitle, margin, titleHeight),
+      Plot.barX(rows, { x: 'value', y: 'label', fill, insetTop: 21, insetBottom: 4 }),
+      Plot.text(rows, { ...aboveBar, text: 'label', frameAnchor: 'left' }),
+      Plot.text(rows, { ...aboveBar, text, frameAnchor: 'right' }),
     ],
   };
 }
@@ -121,19 +132,19 @@ function growthOf({ samples }: Report): Drawing {
   const cells = growths.flatMap(({ kind, place, pairs }) =>
     pairs.flatMap(({ operation, ...names }) => {
       const [few, many] = [samples[names.few], samples[names.many]];
-      return few && many ? [{ crowd: `${kind}, on a ${place}`, operation, ratio: timeOf(many) / timeOf(few) }] : [];
+      return few && many ? [{ crowd: `${kind}, ${place}`, operation, ratio: timeOf(many) / timeOf(few) }] : [];
     }),
   );
   type Cell = (typeof cells)[number];
   const crowds = [...new Set(cells.map(({ crowd }) => crowd))];
-  const [marginLeft, marginTop] = [190, 60];
+  const [marginLeft, marginTop] = [146, titleHeight + 22];
   const position = { x: 'operation', y: 'crowd' };
   const fill = ({ ratio }: Cell): string => (ratio > growthRatioMax ? missColour : ownColour);
   return {
-    height: marginTop + crowds.length * (rowHeight + 4) + 12,
+    height: marginTop + crowds.length * rowHeight + margin,
+    margin,
     marginLeft,
     marginTop,
-    marginBottom: 12,
     x: {
       domain: new Set(cells.map(({ operation }) => operation)),
       axis: 'top',
@@ -144,7 +155,8 @@ function growthOf({ samples }: Report): Drawing {
     y: { domain: crowds, label: null, tickSize: 0 },
     marks: [
       titleOf(
-        `Median time beside 10,000, as a multiple of that beside 100 (red: above ${growthRatioMax})`,
+        'Median time beside 10,000',
+        `divided by that beside 100 (red: above ${growthRatioMax})`,
         marginLeft,
         marginTop,
       ),

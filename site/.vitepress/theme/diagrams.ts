@@ -5,7 +5,8 @@ declare const mermaid: {
   render(id: string, source: string): Promise<{ readonly svg: string }>;
 };
 
-const [scaleMin, scrolledPxMax] = [0.65, 560];
+/** At this scale, the text has 11 px. */
+const scaleMin = 0.7;
 
 let loading: Promise<unknown> | undefined;
 let drawn = 0;
@@ -27,7 +28,7 @@ export async function drawDiagrams(isDark: boolean): Promise<void> {
     suppressErrorRendering: true,
     look: 'classic',
     fontFamily: 'Inter, sans-serif',
-    sequence: { width: 90, actorMargin: 30, diagramMarginX: 8, height: 40, mirrorActors: false },
+    sequence: { width: 90, actorMargin: 10, diagramMarginX: 2, height: 40, mirrorActors: false },
     flowchart: { nodeSpacing: 24, rankSpacing: 36, wrappingWidth: 220 },
     themeVariables: { noteTextColor: '#fff' },
     theme: isDark ? 'dark' : 'neutral',
@@ -39,6 +40,6 @@ export async function drawDiagrams(isDark: boolean): Promise<void> {
     diagram.innerHTML = picture.svg;
     // On a phone, a wide diagram scrolls before its text becomes too small.
     const svg = diagram.querySelector('svg');
-    if (svg !== null) svg.style.minWidth = `${Math.min(svg.viewBox.baseVal.width * scaleMin, scrolledPxMax)}px`;
+    if (svg !== null) svg.style.minWidth = `${svg.viewBox.baseVal.width * scaleMin}px`;
   }
 }

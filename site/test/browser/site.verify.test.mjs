@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { launchBrowser, openPage } from '@paxakos/browser';
 import test from 'ava';
 import sirv from 'sirv';
+import { laterQuestions, questions, words } from './questions.mjs';
 
 const [folder, base] = ['build/tested', '/project/'];
 const repository = 'https://git.example/owner/project';
@@ -98,45 +99,46 @@ test.serial(
   },
 );
 
-/** The usual words of the field, with the guide and the section that answer them. */
-const answers = {
-  enqueue: 'jobs#enqueue-a-job',
-  delay: 'jobs#delay-a-job',
-  'exponential backoff': 'jobs#retries-and-backoff',
-  'dead letter': 'jobs#failed-jobs',
-  deduplication: 'jobs#deduplication',
-  FIFO: 'jobs#order',
-  'graceful shutdown': 'jobs#graceful-shutdown',
-  'compare-and-swap': 'maps#change-a-value-safely-compare-and-swap',
-  pagination: 'lists#pagination',
-  TTL: 'maps#let-a-key-expire-ttl',
-  'count the keys': 'maps#count-the-keys',
-  mutex: 'safe-lock#take-the-lock',
-  semaphore: 'safe-lock#semaphores-and-read-write-locks',
-  tryLock: 'safe-lock#skip-if-the-lock-is-taken-trylock',
-  'health check': 'operate#health-checks-and-readiness',
-  readiness: 'operate#health-checks-and-readiness',
-  'split brain': 'operate#split-brain',
-  failover: 'operate#failover',
-  backpressure: '../reference/limits#calls-at-once',
-  'disaster recovery': 'lost-disks#back-up-and-recover-from-lost-disks',
-  'write-ahead log': 'sizes#the-log',
-  'multi-region': 'set-ups#multi-region-clusters',
-  CommonJS: 'stores#commonjs-without-top-level-await',
-};
+/** Returns the first three results of a search. */
+async function resultsOf(page, query) {
+  const box = page.getByRole('searchbox');
+  await box.fill('');
+  await page.locator('a.result').first().waitFor({ state: 'detached' });
+  await box.fill(query);
+  await page.locator('a.result, .no-results').first().waitFor();
+  return page.locator('a.result').evaluateAll((all) => all.slice(0, 3).map((link) => link.getAttribute('href')));
+}
+
+function isAnswer(link, answer) {
+  const [page, anchor] = answer.split('#');
+  const path = posix.join(base, 'docs/guides', `${page}.html`).replace(/index\.html$/, '');
+  return anchor === undefined ? link.startsWith(`${path}#`) : link === `${path}#${anchor}`;
+}
+
+/** Returns the first three results of each query that has no answer among them. */
+async function missesOf(t, queries) {
+  const page = await open(t, base);
+  await page.getByRole('button', { name: 'Search' }).click();
+  const misses = {};
+  for (const [query, answers] of Object.entries(queries)) {
+    const links = await resultsOf(page, query);
+    if (!links.some((link) => [answers].flat().some((answer) => isAnswer(link, answer)))) misses[query] = links;
+  }
+  return misses;
+}
 
 test.serial('the search shows the answer to each usual word among its first three results', async (t) => {
-  const missed = {};
-  for (const [word, answer] of Object.entries(answers)) {
-    const page = await open(t, base);
-    await page.getByRole('button', { name: 'Search' }).click();
-    await page.getByRole('searchbox').fill(word);
-    await page.locator('a.result').first().waitFor();
-    const links = await page.locator('a.result').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-    if (!links.slice(0, 3).includes(posix.join(base, 'docs/guides', answer.replace('#', '.html#'))))
-      missed[word] = links;
-  }
-  t.deepEqual(missed, {});
+  t.deepEqual(await missesOf(t, words), {});
+});
+
+test.serial('the search shows the answer to each everyday question among its first three results', async (t) => {
+  t.deepEqual(await missesOf(t, questions), {});
+});
+
+test.serial('the search answers most of the questions that its ranking was not developed with', async (t) => {
+  const missed = Object.keys(await missesOf(t, laterQuestions));
+  t.log(missed);
+  t.true(missed.length < Object.keys(laterQuestions).length / 2);
 });
 
 test.serial('the home page has the blocks of code of the README, in their order', async (t) => {
@@ -160,17 +162,62 @@ test.serial('"Guides" opens a page that links to every guide, and their part of 
   );
 });
 
-test.serial('each diagram is drawn, and its page fits a phone. Those for users need no scrolling', async (t) => {
-  const paths = [...files].flatMap(([path, html]) => (html.includes('class="diagram"') ? path : []));
-  t.true(paths.includes(`${base}docs/how-it-works.html`));
-  for (const path of paths) {
-    const page = await open(t, path, { viewport: { width: 360, height: 740 } });
-    await page.waitForFunction(() =>
-      [...document.querySelectorAll('.diagram')].every((each) => each.querySelector('svg')),
-    );
-    t.is(await page.evaluate(() => document.documentElement.scrollWidth), 360, path);
-    if (/\/(guides\/|how-it-works)|^\/project\/index/.test(path)) t.deepEqual(await cutOff(page, '.diagram'), [], path);
+const smallPhone = { viewport: { width: 360, height: 740 } };
+const textPxMin = 11;
+
+test.serial(
+  'each diagram is drawn with legible text, and its page fits a phone. Those for users need no scrolling',
+  async (t) => {
+    const paths = [...files].flatMap(([path, html]) => (html.includes('class="diagram"') ? path : []));
+    t.true(paths.includes(`${base}docs/how-it-works.html`));
+    for (const path of paths) {
+      const page = await open(t, path, smallPhone);
+      await page.waitForFunction(() =>
+        [...document.querySelectorAll('.diagram')].every((each) => each.querySelector('svg')),
+      );
+      t.is(await page.evaluate(() => document.documentElement.scrollWidth), 360, path);
+      for (const svg of await page.locator('.diagram > svg').all()) {
+        const px = await svg.evaluate(smallestTextOf);
+        t.true(px >= textPxMin, `${path}: ${px} px`);
+      }
+      if (/\/(guides\/|how-it-works)|^\/project\/index/.test(path))
+        t.deepEqual(await cutOff(page, '.diagram'), [], path);
+    }
+  },
+);
+
+/** Returns the size of the smallest text of a drawing, in pixels of the screen. Runs in the page. */
+function smallestTextOf(svg) {
+  const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
+  const texts = [...svg.querySelectorAll('text, p')].filter((each) => each.textContent.trim() !== '');
+  return scale * Math.min(...texts.map((each) => Number.parseFloat(getComputedStyle(each).fontSize)));
+}
+
+test.serial('a phone shows the text of each chart at a legible size, and cuts none off', async (t) => {
+  const sizes = [];
+  for (const path of ['docs/performance.html', 'bench/']) {
+    const page = await open(t, base + path, smallPhone);
+    for (const image of await page.locator('main img').all()) {
+      // The text of an image cannot be measured, so its drawing takes its place, at its size.
+      const svg = await image.evaluateHandle(async (img) => {
+        await img.decode();
+        const holder = document.createElement('div').attachShadow({ mode: 'open' });
+        holder.innerHTML = await (await fetch(img.src)).text();
+        holder.firstChild.style.width = `${img.width}px`;
+        img.after(holder.host);
+        return holder.firstChild;
+      });
+      sizes.push(await svg.evaluate(smallestTextOf));
+      const outside = await svg.evaluate((drawing) => {
+        const { left, right } = drawing.getBoundingClientRect();
+        const isOutside = (box) => box.left < left || box.right > right;
+        const texts = [...drawing.querySelectorAll('text')];
+        return texts.filter((each) => isOutside(each.getBoundingClientRect())).map((each) => each.textContent);
+      });
+      t.deepEqual(outside, []);
+    }
   }
+  t.true(sizes.length >= 3 && Math.min(...sizes) >= textPxMin, sizes.join());
 });
 
 const [laptop, phone] = [1_360, 390].map((width) => ({ viewport: { width, height: 800 } }));

@@ -1,0 +1,85 @@
+// What users type into the search, with the sections that answer it. A path is relative to `docs/guides`. A path without an anchor stands for
+// each section of its page.
+
+/** The ranking was developed with these questions. */
+export const questions = {
+  'How do I take a lock?': ['safe-lock#take-the-lock', '../tutorial#take-a-lock'],
+  'how do I remove a node': ['members#remove-a-node'],
+  'getting started': ['../tutorial'],
+  'how to install': ['../tutorial#install', '../../index#install'],
+  'how do I add a server to the cluster': ['members#add-a-node', 'set-ups#add-two-machines'],
+  'how do I make a backup': ['lost-disks#make-backups'],
+  'how can I restore from a backup?': ['lost-disks#all-disks-are-lost', '../tutorial#back-it-up-and-restore-it'],
+  'run a cron job only once': ['schedules#run-a-cron-job-once'],
+  'why is my job not running': ['../troubleshooting#a-job-does-not-run'],
+  'how do I retry a failed job': ['jobs#failed-jobs', 'jobs#retries-and-backoff'],
+  'how to deploy on Kubernetes': ['kubernetes'],
+  'how do I make a key expire': ['maps#let-a-key-expire-ttl'],
+  'how do I elect a leader': ['one-leader#leader-election-and-presence', 'one-leader#elect-one-process'],
+  'how do I encrypt the traffic between nodes': ['secure-the-bus'],
+  'what happens when the leader dies': [
+    'operate#failover',
+    '../liveness#if-the-leader-fails',
+    '../how-it-works#what-a-failure-changes',
+  ],
+  'how much memory does it need': ['sizes#memory-and-disk-space', 'sizes#memory-for-a-container'],
+  'migrating from BullMQ': ['migration#from-redis-and-bullmq'],
+  'how do I upgrade to a new version': ['upgrades'],
+  'how do I write tests for my app': ['testing', '../tutorial#test-it'],
+  'store Express sessions': ['stores#express', 'stores#sessions-rate-limits-and-keyv'],
+};
+
+/** These questions were written after the ranking, to check it. */
+export const laterQuestions = {
+  'how do I send an email later': ['jobs#delay-a-job', 'jobs#enqueue-a-job'],
+  'can I use it with Next.js?': ['nextjs'],
+  'how do I rate limit requests': ['maps#a-rate-limit', 'maps#rate-limits-and-idempotency-keys', 'stores'],
+  'what if I lose a disk': ['lost-disks'],
+  'how do I monitor the cluster with Prometheus': [
+    'operate#metrics',
+    'operate#operate-and-monitor-a-cluster',
+    'operate#alerts-and-dashboard',
+  ],
+  'which transport should I use': ['choose-a-bus'],
+  'how do I update several keys atomically': ['transactions', '../reference/transactions'],
+  'how do I cancel a job': ['../reference/jobs#schedulescancelkind-key-options', 'jobs#delay-a-job'],
+  'my lock is never released': ['../troubleshooting#a-lock-is-stuck', 'safe-lock#find-and-end-a-stuck-lock'],
+  'how many nodes do I need': ['set-ups#choose-a-set-up', 'set-ups#three-machines', '../production#the-cluster'],
+  'does it work with pm2 cluster mode': ['set-ups#pm2', '../tutorial#run-it-under-pm2'],
+  'how do I watch a key for changes': ['maps#share-a-configuration', '../reference/maps#mapwatchkeys-options'],
+  'replacing a broken server': ['members#replace-a-dead-node', 'lost-disks#one-disk-is-lost'],
+  'why are my writes so slow?': ['../troubleshooting#everything-is-slow'],
+  'how do I limit how many jobs run in parallel': ['jobs#concurrency', 'jobs#throttle-jobs'],
+  'running in Docker': ['kubernetes'],
+  'how do I increment a counter': ['maps#counters-and-ranges', '../reference/maps#mapincrementkey-by-options'],
+  'is it ready for production?': ['../production'],
+  'how do I roll back a deployment': ['change-a-state#roll-back', 'change-a-map#roll-back', 'upgrades#keep-a-way-back'],
+  'how fast is it compared to Redis': ['../performance', 'stores#when-redis-is-the-better-choice'],
+};
+
+/** The usual words of the field, each with one section. */
+export const words = {
+  enqueue: 'jobs#enqueue-a-job',
+  delay: 'jobs#delay-a-job',
+  'exponential backoff': 'jobs#retries-and-backoff',
+  'dead letter': 'jobs#failed-jobs',
+  deduplication: 'jobs#deduplication',
+  FIFO: 'jobs#order',
+  'graceful shutdown': 'jobs#graceful-shutdown',
+  'compare-and-swap': 'maps#change-a-value-safely-compare-and-swap',
+  pagination: 'lists#pagination',
+  TTL: 'maps#let-a-key-expire-ttl',
+  'count the keys': 'maps#count-the-keys',
+  mutex: 'safe-lock#take-the-lock',
+  semaphore: 'safe-lock#semaphores-and-read-write-locks',
+  tryLock: 'safe-lock#skip-if-the-lock-is-taken-trylock',
+  'health check': 'operate#health-checks-and-readiness',
+  readiness: 'operate#health-checks-and-readiness',
+  'split brain': 'operate#split-brain',
+  failover: 'operate#failover',
+  backpressure: '../reference/limits#calls-at-once',
+  'disaster recovery': 'lost-disks#back-up-and-recover-from-lost-disks',
+  'write-ahead log': 'sizes#the-log',
+  'multi-region': 'set-ups#multi-region-clusters',
+  CommonJS: 'stores#commonjs-without-top-level-await',
+};
