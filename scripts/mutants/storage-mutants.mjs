@@ -84,8 +84,18 @@ export const storageMutants = [
   ),
   ...mutantsOf(
     `${src}/log/segment-preallocator.ts`,
-    [['H131 a write makes a small segment grow', 'Math.min(neededBytes, this.#capacityBytes)', '0']],
+    [['H131 a write makes a small segment grow', 'Math.min(neededBytes, this.#sizing.capacityBytes)', '0']],
     ['storage-fs', 'full-disk'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/disk-reserve.ts',
+    [['H131 deletions wait for an entry that the reserve refuses', "'coordination/raise',", '', 'a copy']],
+    ['paxakos', 'faults/full-disk'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/quota-watch.ts',
+    [['H131 no snapshot frees the log of an idle member', 'host.storeSnapshotIfDue()', 'void 0', 'idle member']],
+    ['paxakos', 'faults/full-disk'],
   ),
   ...mutantsOf(
     `${src}/storage-errors.ts`,

@@ -15,19 +15,19 @@ export class DiskSpace {
   low: LowSpace | undefined;
   /** The size of the snapshot that is being written. It counts as free, because this snapshot or the previous one is deleted next. */
   draftBytes = 0;
+  /** The size of the stored snapshot. */
+  snapshotBytes = 0;
   readonly #files: FileSystem;
   readonly #directory: string;
-  #snapshotBytes: number;
   #isSnapshotFutile = false;
   /** The number of measurements that have begun. Only the latest one may set `low`. */
   #measurements = 0;
   #cancel: (() => void) | undefined;
   #isClosed = false;
 
-  constructor(files: FileSystem, directory: string, snapshotBytes: number) {
+  constructor(files: FileSystem, directory: string) {
     this.#files = files;
     this.#directory = directory;
-    this.#snapshotBytes = snapshotBytes;
   }
 
   /** Measures now, and then every second until `close`. */
@@ -44,17 +44,23 @@ export class DiskSpace {
     const draftBytesBefore = this.draftBytes;
     const space = await this.#files.space?.(this.#directory).catch(() => undefined);
     if (space === undefined) return Number.POSITIVE_INFINITY;
-    const reserveBytes = Math.floor(Math.min(reserveBytesBase + this.#snapshotBytes / 2, space.totalBytes / 4));
+    const reserveBytes = Math.floor(Math.min(reserveBytesBase + this.snapshotBytes / 2, space.totalBytes / 4));
     const freeBytes = space.freeBytes + Math.max(draftBytesBefore, this.draftBytes);
     const low = { freeBytes, reserveBytes, isSnapshotFutile: this.#isSnapshotFutile };
-    if (measurement === this.#measurements) this.low = freeBytes < reserveBytes ? low : undefined;
+    if (measurement === this.#measurements) this.#setLow(freeBytes < reserveBytes ? low : undefined);
     // Some network file systems report a size of 0.
     return space.totalBytes === 0 ? Number.POSITIVE_INFINITY : space.freeBytes - reserveBytes;
   }
 
+  #setLow(low: LowSpace | undefined): void {
+    // Space has returned, so a snapshot may restore the reserve the next time.
+    if (low === undefined && this.low !== undefined) this.#isSnapshotFutile = false;
+    this.low = low;
+  }
+
   /** Called when a snapshot has replaced the previous one and the log. `wasLow` is true if the reserve was already in use when it began. */
   async snapshotStored(bytesLength: number, wasLow: boolean): Promise<void> {
-    this.#snapshotBytes = bytesLength;
+    this.snapshotBytes = bytesLength;
     this.draftBytes = 0;
     this.#isSnapshotFutile = (await this.measure()) < 0 && wasLow;
     if (this.low !== undefined) this.low = { ...this.low, isSnapshotFutile: this.#isSnapshotFutile };

@@ -100,9 +100,11 @@ testOnDisk('H131 a nearly full disk keeps no old entries for peers', async (t) =
 
 test('H131 a small log file is replaced if the next frame would make it grow', async (t) => {
   const disk = new SimulatedDisk();
-  const files = Object.assign(disk, { space: async () => ({ freeBytes: 0, totalBytes: 1_000_000 }) });
+  const space = { freeBytes: 1_000_000, totalBytes: 1_000_000 };
+  const files = Object.assign(disk, { space: async () => space });
   const storage = new StableStorage(files, { directory, segmentBytes: 65_536, retain: { entries: 0, bytes: 0 } });
   await storage.open();
+  space.freeBytes = 0;
   await append(storage, 60_000);
   await until('the next file', async () => (await disk.list(directory)).includes('log-0000000000000002.seg'));
   const path = `${directory}/log-0000000000000002.seg`;
@@ -110,6 +112,21 @@ test('H131 a small log file is replaced if the next frame would make it grow', a
   await append(storage, 10_000);
   t.is(Buffer.from(disk.bytes(path)).readUInt32LE(24), disk.bytes(path).length);
   t.is(await countOf((await storageOver(disk.cut(() => false)).open()).records), 2);
+});
+
+test('H131 a futile snapshot is forgotten once the reserve is free again', async (t) => {
+  const disk = new SimulatedDisk();
+  const space = { freeBytes: 0, totalBytes: 1_000_000 };
+  const storage = storageOver(Object.assign(disk, { space: async () => space }));
+  await storage.open();
+  await storage.saveSnapshot(snapshotOf(1, bytesOf(1, 10)));
+  t.true(storage.lowSpace?.isSnapshotFutile);
+  for (const freeBytes of [500_000, 200_000]) {
+    space.freeBytes = freeBytes;
+    await disk.pass(1_000);
+  }
+  t.like(storage.lowSpace, { freeBytes: 200_000, isSnapshotFutile: false });
+  await storage.close();
 });
 
 test('H46 a disk quota counts as a full disk, although Node.js has no code for it', async (t) => {

@@ -1,8 +1,8 @@
 // Goal: an operator can delete the keys that have filled the volume of a sole member, also after a restart, and a member goes on once a full disk has
 // space again (H131). Method: real members on a small tmpfs.
-import { rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { canMount, skipUnless, smallDisk, until } from '@paxakos/testing';
+import { canMount, dataFolder, skipUnless, smallDisk, until } from '@paxakos/testing';
 import ava from 'ava';
 import { isPaxakosError, type Replica, startNode, startReplica } from '../../src/index.ts';
 
@@ -23,6 +23,12 @@ const untilProblem = (member: Member, code: string, isThere = true): Promise<unk
     `${isThere ? 'the' : 'the end of the'} problem ${code}`,
     async () => (await codesOf(member)).includes(code) === isThere,
   );
+
+/** Writes a file that leaves this many mebibytes of the volume free. */
+function leaveFree(mount: string, mebibytes: number): void {
+  const { bavail, bsize } = statfsSync(mount);
+  writeFileSync(join(mount, 'ballast'), new Uint8Array(bavail * bsize - mebibytes * 2 ** 20));
+}
 
 for (const [entrance, start] of Object.entries(entrances)) {
   test(`H131 ${entrance}: keys that have filled the volume can be deleted after a restart, and writes then go on`, async (t) => {
@@ -56,7 +62,7 @@ for (const [entrance, start] of Object.entries(entrances)) {
     const mount = smallDisk(t, '64m');
     await using member = (await start(join(mount, 'data'))) as Member;
     await member.maps.m.set('old', 'value');
-    writeFileSync(join(mount, 'ballast'), new Uint8Array(44 * 2 ** 20));
+    leaveFree(mount, 4);
     await untilProblem(member, 'diskNearlyFull');
     await t.throwsAsync(member.locks.take('lock'), { code: 'PAXAKOS_UNACCEPTABLE' });
     await t.throwsAsync(member.maps.m.increment('count' as never), { code: 'PAXAKOS_UNACCEPTABLE' });
@@ -75,4 +81,42 @@ test('H131 snapshots restore the reserve of a small volume, however much is writ
     await untilProblem(member, 'diskNearlyFull', false);
   }
   t.true((await member.maps.m.get('key 0'))?.value === value);
+});
+
+test('H131 the first log file leaves the reserve of a small volume free', async (t) => {
+  await using member = (await entrances.startNode?.(join(smallDisk(t, '20m'), 'data'))) as Member;
+  await member.maps.m.set('key', value);
+  t.deepEqual(await codesOf(member), []);
+});
+
+test('H131 a snapshot restores the reserve of an idle member, which refuses the writes that would start one', async (t) => {
+  const mount = smallDisk(t, '64m');
+  const alone = { id: 'a', members: ['a'], transport: 'memory:', snapshotEveryBytes: 2 ** 30 } as const;
+  // The checkpoints of `verify` would start a snapshot after a minute.
+  const features = { verify: false };
+  await using member = (await startNode({
+    ...options,
+    ...alone,
+    features,
+    storage: join(mount, 'data'),
+  })) as unknown as Member;
+  for (let count = 0; count < 100; count += 1) await member.maps.m.set('key', value);
+  leaveFree(mount, 6);
+  const hasSnapshot = (): boolean => readdirSync(join(mount, 'data')).some((name) => name.endsWith('.state'));
+  await until('a snapshot', hasSnapshot);
+  await untilProblem(member, 'diskNearlyFull', false);
+  await t.notThrowsAsync(member.maps.m.set('key', 'new'));
+});
+
+test('H131 keys can be deleted from a copy of the directory on a nearly full volume', async (t) => {
+  const [original, mount] = [dataFolder(t), smallDisk(t, '64m')];
+  {
+    await using member = (await entrances.startNode?.(original)) as Member;
+    await member.maps.m.set('key', value);
+  }
+  cpSync(original, join(mount, 'data'), { recursive: true });
+  leaveFree(mount, 6);
+  await using member = (await entrances.startNode?.(join(mount, 'data'))) as Member;
+  await member.maps.m.delete('key');
+  t.is(await member.maps.m.get('key'), undefined);
 });

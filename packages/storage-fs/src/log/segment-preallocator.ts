@@ -21,6 +21,18 @@ export interface SegmentSizing {
 
 const smallBytesMin = 4_096;
 
+const smallBytesOf = (usualBytes: number): number => Math.max(smallBytesMin, Math.floor(usualBytes / 16));
+
+/** No snapshot can free the current segment or the next one, so a large segment must leave space to spare. */
+async function affordsLarge({ capacityBytes, space }: SegmentSizing): Promise<boolean> {
+  return (await space.measure()) >= 2 * capacityBytes;
+}
+
+/** Resolves to the size of the first segment of a new log. */
+export async function firstSegmentBytes(sizing: SegmentSizing): Promise<number> {
+  return (await affordsLarge(sizing)) ? sizing.capacityBytes : smallBytesOf(sizing.capacityBytes);
+}
+
 /**
  * Creates the next segment before the current one is full, so that the log can continue there immediately. On a nearly full disk, it creates small
  * segments. So the log takes no more of the reserve than it needs, and can use the last of the space.
@@ -29,8 +41,7 @@ export class SegmentPreallocator {
   readonly #files: FileSystem;
   readonly #directory: string;
   readonly #logId: Uint8Array;
-  readonly #capacityBytes: number;
-  readonly #space: DiskSpace;
+  readonly #sizing: SegmentSizing;
   readonly #failures: BackgroundFailures;
   /** An empty segment that already existed when the log was opened. */
   #spare: SegmentHeader | undefined;
@@ -47,15 +58,14 @@ export class SegmentPreallocator {
     files: FileSystem,
     directory: string,
     logId: Uint8Array,
-    { capacityBytes, space }: SegmentSizing,
+    sizing: SegmentSizing,
     spare: SegmentHeader | undefined,
     failures: BackgroundFailures,
   ) {
     this.#files = files;
     this.#directory = directory;
     this.#logId = logId;
-    this.#capacityBytes = capacityBytes;
-    this.#space = space;
+    this.#sizing = sizing;
     this.#spare = spare;
     this.#failures = failures;
   }
@@ -76,7 +86,7 @@ export class SegmentPreallocator {
   async take(number: number, neededBytes: number): Promise<PreparedSegment> {
     let made = (await this.#making?.catch(() => undefined)) ?? (await this.#made(number, neededBytes));
     // A small segment must not grow by a write of the log, because that write could fill the disk. It is still empty, so a larger one can replace it.
-    if (made !== undefined && made.header.capacityBytes < Math.min(neededBytes, this.#capacityBytes)) {
+    if (made !== undefined && made.header.capacityBytes < Math.min(neededBytes, this.#sizing.capacityBytes)) {
       await made.file.close().catch(() => {});
       this.#making = undefined;
       made = await this.#made(number, neededBytes);
@@ -112,17 +122,17 @@ export class SegmentPreallocator {
     if (spare !== undefined) {
       return { header: spare, file: await this.#files.open(segmentPath(this.#directory, number), 'write') };
     }
-    // No snapshot can free the current segment or the next one, so a large segment must leave space to spare.
-    if (number !== this.#tooLarge && (await this.#space.measure()) >= 2 * this.#capacityBytes) {
+    const { capacityBytes } = this.#sizing;
+    if (number !== this.#tooLarge && (await affordsLarge(this.#sizing))) {
       try {
-        return await this.#create(number, this.#capacityBytes);
+        return await this.#create(number, capacityBytes);
       } catch (error) {
         // The free space of a volume says nothing about a user's quota.
         if (!isFull(error)) throw error;
         this.#tooLarge = number;
       }
     }
-    return await this.#create(number, Math.max(smallBytesMin, Math.floor(this.#capacityBytes / 16), neededBytes));
+    return await this.#create(number, Math.max(smallBytesOf(capacityBytes), neededBytes));
   }
 
   async #create(number: number, capacityBytes: number): Promise<PreparedSegment | undefined> {

@@ -6,8 +6,14 @@ import { type BatchCall, decodeBatch } from '../../state/entries/map-batch.ts';
 import { type BatchEntry, jobsMap, type TransactEntry } from '../../state/entries/map-entry.ts';
 import { isLibraryMap } from '../../state/table/map-quotas.ts';
 
-/** The entries that only end locks. */
-const releases: readonly string[] = ['lease/clear', 'lease/end', 'lease/release', 'lease/revoke'];
+/** The entries that only end locks, and the one for which deletions wait after a restore or on a copy of the directory. */
+const neverRefused: readonly string[] = [
+  'coordination/raise',
+  'lease/clear',
+  'lease/end',
+  'lease/release',
+  'lease/revoke',
+];
 
 /**
  * Refuses new values and jobs once the reserve is in use, and a snapshot has not helped. Locks and the application's own entries go on until half of
@@ -20,7 +26,7 @@ export function keepDiskReserve(host: InternalHost): void {
     const isHalfGone = lowSpace.freeBytes < lowSpace.reserveBytes / 2;
     const isRefused = entry.type.startsWith('map/')
       ? (isHalfGone || lowSpace.isSnapshotFutile) && callsOf(entry).some(storesValue)
-      : isHalfGone && !releases.includes(entry.type);
+      : isHalfGone && !neverRefused.includes(entry.type);
     if (isRefused) throw refusal();
   });
 }
