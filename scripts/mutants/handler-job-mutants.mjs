@@ -34,6 +34,9 @@ export const handlerJobMutants = [
   ...of('schedules/jobs/job-attempt', simulation, [
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
+  ...of('coordination/maps/member/limits-upgrade', handlers, [
+    ['an entry commits under the narrow limits after an outage', "throw withEffect(error, 'none');", 'return;'],
+  ]),
   ...of('coordination/state/combined/handler-jobs', handlers, [
     ['an invalid job stops the members', "'PAXAKOS_INVALID'", "'PAXAKOS_UPGRADE'"],
     ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],

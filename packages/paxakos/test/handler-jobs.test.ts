@@ -240,3 +240,43 @@ test('H112: a handler plans a large job from the first entry on, but not beside 
   await fresh.act(({ plan }) => plan('mail', 'first', { data }));
   t.is((await fresh.clock.run(fresh.schedules().job('mail', 'first')))?.data, data);
 });
+
+/** Appends an entry whose handler plans a job that needs the wide limits. Resolves to the error of the append, if it fails. */
+function planLarge(cluster: Planning): Promise<unknown> {
+  const at = cluster.acts.push(({ plan }) => plan('mail', 'large', { data: 'x'.repeat(20_000) })) - 1;
+  const appending = cluster.node('a').append({ id: `act ${at}`, type: 'act', at } as never);
+  return appending.then(() => undefined).catch((error: unknown) => error);
+}
+
+test('H112: a handler plans a large job for an entry that was appended before the other members started', async (t) => {
+  const cluster = new Planning(['a', 'b', 'c']);
+  await cluster.start('a', cluster.member, options);
+  const appending = planLarge(cluster);
+  await cluster.clock.pass(1_000);
+  for (const id of ['b', 'c']) await cluster.start(id, cluster.member, options);
+  t.is(await cluster.clock.run(appending), undefined);
+  t.deepEqual([await cluster.keys('mail'), await cluster.keys('paxakos/invalid')], [['large'], []]);
+});
+
+test('H112: an entry does not commit without the wide limits if their entry has found no majority', async (t) => {
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  for (const id of ['b', 'c']) await cluster.stop(id);
+  await cluster.clock.pass(10_000);
+  const appending = planLarge(cluster);
+  await cluster.clock.pass(40_000);
+  for (const id of ['b', 'c']) await cluster.start(id, cluster.member, options);
+  t.like(await cluster.clock.run(appending), { code: 'PAXAKOS_NO_QUORUM', effect: 'none' });
+  t.is(await cluster.clock.run(planLarge(cluster)), undefined);
+  t.deepEqual([await cluster.keys('mail'), await cluster.keys('paxakos/invalid')], [['large'], []]);
+});
+
+test('a limit stays that a member has set before the other members started', async (t) => {
+  const cluster = new Planning(['a', 'b', 'c']);
+  const maps: ClusterMaps<{ config: number }> = Reflect.get(await cluster.start('a', cluster.member, options), 'maps');
+  const setting = maps.setLimits({ keysMax: 65_536 });
+  await cluster.clock.pass(1_000);
+  for (const id of ['b', 'c']) await cluster.start(id, cluster.member, options);
+  await cluster.clock.run(setting);
+  await cluster.act(() => {});
+  t.like(await cluster.clock.run(maps.getLimits()), { keysMax: 65_536 });
+});
