@@ -63,7 +63,9 @@ for (const [entrance, start] of Object.entries(entrances)) {
     await using member = (await start(join(mount, 'data'))) as Member;
     await member.maps.m.set('old', 'value');
     leaveFree(mount, 4);
-    await untilProblem(member, 'diskNearlyFull');
+    // The first measurement may have seen only a part of the ballast.
+    const isMeasured = ({ message }: { message: string }): boolean => /nearly full: [0-4]\.\d MiB/.test(message);
+    await until('the whole ballast', async () => (await member.health()).details.some(isMeasured));
     await t.throwsAsync(member.locks.take('lock'), { code: 'PAXAKOS_UNACCEPTABLE' });
     await t.throwsAsync(member.maps.m.increment('count' as never), { code: 'PAXAKOS_UNACCEPTABLE' });
     await member.maps.m.delete('old');
