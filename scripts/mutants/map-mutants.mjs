@@ -71,6 +71,22 @@ const ofChanges = [
     table,
   ),
   ...mutantsOf(
+    `${maps}/member/local-map-store.ts`,
+    [
+      [
+        'H113 a long deletion outruns the watches of other members',
+        'members.all.length > 1 ||',
+        'members.all.length < 1 ||',
+      ],
+      [
+        'H113 a long deletion outruns the watches of a sole member',
+        'this.feed.isWatched(map)',
+        'this.feed.isWatched(map.repeat(2))',
+      ],
+    ],
+    ['coordination', 'map-ranges'],
+  ),
+  ...mutantsOf(
     `${maps}/calls/map-format.ts`,
     [
       [

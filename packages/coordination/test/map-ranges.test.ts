@@ -50,6 +50,31 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
   });
 }
 
+for (const watcher of ['nobody', 'the member', 'a client', 'another member'] as const)
+  test(`delete: a long prefix pauses only for watches, if ${watcher} watches the map`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    for (const id of watcher === 'another member' ? [] : ['c', 'b']) {
+      await clock.run(cluster.node('a').members.remove(id));
+      await clock.run(cluster.node(id).stop());
+    }
+    const { stock, config } = (await cluster.connect('x', 'a')).maps;
+    await clock.run(Promise.all(Array.from({ length: 5_200 }, (_, at) => stock.set(`p${at}`, 0))));
+    const watched = {
+      nobody: () => config,
+      'the member': () => cluster.node('a').maps.stock,
+      'a client': () => stock,
+      'another member': () => cluster.node('b').maps.stock,
+    }[watcher]();
+    const { items } = collect(watched.watch({ prefix: 'p' }, { after: 5_200 }));
+    await clock.pass(100);
+    const began = clock.now;
+    t.is(await clock.run(stock.delete({ prefix: 'p' })), 5_200);
+    t.is(clock.now - began >= 100, watcher !== 'nobody');
+    await clock.pass(100);
+    t.is(items.length, watcher === 'nobody' ? 0 : 5_200);
+  });
+
 test('delete: a prefix with many keys admits that an abort came too late', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;

@@ -51,6 +51,10 @@ export class ChangeFeed {
     };
   }
 
+  isWatched(map: string): boolean {
+    return this.#index.hasMap(map);
+  }
+
   #look(): void {
     if (this.#all.size === 0) return;
     this.#node

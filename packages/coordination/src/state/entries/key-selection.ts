@@ -70,6 +70,10 @@ export class SelectionIndex<Item> {
     };
   }
 
+  hasMap(map: string): boolean {
+    return this.#maps.has(map);
+  }
+
   forEachOf({ map, key }: KeyAddress, call: (item: Item) => void): void {
     const index = this.#maps.get(map);
     if (index === undefined) return;
