@@ -6,6 +6,7 @@ const stringsAndPunctuation = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]/g;
 
 /** Returns the first thing that parsing would lose. `problem` continues a sentence that begins with the name of the text. */
 export function jsonLossIn(json: string): { readonly problem: string; readonly remedy: string } | undefined {
+  if (isCanonical(json)) return undefined;
   const number = roundedNumberIn(json);
   if (number !== undefined)
     return {
@@ -68,3 +69,13 @@ function repeatedFieldIn(json: string): string | undefined {
 }
 
 const normalized = (json: string): string => JSON.stringify(JSON.parse(json));
+
+/** Returns true if parsing and writing gives the same text, so that nothing is lost. That is far faster than the searches above. */
+function isCanonical(json: string): boolean {
+  try {
+    return normalized(json) === json;
+  } catch {
+    // The text is nested too deeply for `JSON.stringify`.
+    return false;
+  }
+}

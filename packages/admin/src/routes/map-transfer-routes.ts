@@ -85,10 +85,10 @@ async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
   const map = operatedMap(mapIn(call));
   const keepsExisting = call.fields.flag('keepExisting');
   const check = async ({ line, key, value }: KeyLine): Promise<CheckedLine> => {
-    // The value is cloned, because a schema may mutate its input.
-    const { isNew, addedBytes, output } = await map.trySet(key, structuredClone(value));
+    const { isNew, addedBytes, output } = await map.trySet(key, value);
     if (keepsExisting && !isNew) return { line, key, isNew, addedBytes: 0 };
-    const stored = output === undefined ? value : output();
+    if (output === undefined) return { line, key, isNew, addedBytes };
+    const stored = output();
     if (isDeepStrictEqual(stored, value)) return { line, key, isNew, addedBytes };
     return { line, key, isNew, addedBytes, isChanged: true, ...(!contains(stored, value) && { isConverted: true }) };
   };

@@ -32,7 +32,7 @@ export interface OperatedMap {
     bounds: KeyBounds,
     options: MapReadOptions,
   ): Promise<{ readonly items: readonly StoredKey[]; readonly hasMore: boolean }>;
-  /** Checks a key and a value as `set` does, against the member's own state. Changes nothing, and ignores the limits of the maps. */
+  /** Checks a key and a value as `set` does, against the member's own state. Changes nothing, not even `value`, and ignores the limits of the maps. */
   trySet(key: string, value: unknown): Promise<SetTrial>;
 }
 
@@ -82,7 +82,9 @@ export class MapOperator implements OperatedMap {
     const format = this.#format;
     format.checkKey(key);
     const former = await this.#store.get({ map: format.name, key }, { consistency: 'stale' });
-    const operation = await format.set(key, value, { ttlMs: undefined }, async () => former?.value);
+    // A schema may change its input.
+    const input = format.hasSchema ? structuredClone(value) : value;
+    const operation = await format.set(key, input, { ttlMs: undefined }, async () => former?.value);
     const growth = { isNew: former === undefined, addedBytes: bytesOf(operation) - (former ? bytesOf(former) : 0) };
     return format.hasSchema ? { ...growth, output: () => format.decoded({ ...operation, version: 0 }).value } : growth;
   }
