@@ -3,11 +3,8 @@ import { checkedForeign } from './binary-form.ts';
 
 /** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
-/**
- * Until the size estimate of a value reaches this many bytes, each number counts as one digit. Counting the digits exactly takes as long as
- * encoding the number, which is not worthwhile for a small value.
- */
-const roughBytes = 16 * 1024;
+/** The greatest length of a number in JSON. */
+const numberLengthMax = 25;
 
 /**
  * Marks the `encode` function of a codec whose output is a new array, and never shorter than JSON with raw bytes. So `encodeWithin` can refuse a
@@ -44,6 +41,8 @@ class JsonMeter {
   /** The objects and arrays that enclose the value at which counting stopped. */
   readonly enclosing: object[] = [];
   readonly #lengthMax: number;
+  /** The greatest length that the numbers which count as one digit can have. */
+  #roughLength = 0;
 
   constructor(lengthMax: number) {
     this.#lengthMax = lengthMax;
@@ -52,12 +51,19 @@ class JsonMeter {
   /** Adds the length of a value. Returns false if counting has stopped at a limit. */
   add(value: unknown, depth: number): boolean {
     if (typeof value === 'string') return this.#count(value.length + 2);
-    if (typeof value === 'number') return this.#count(this.length < roughBytes ? 1 : String(value).length);
+    if (typeof value === 'number') return this.#count(this.#lengthOf(value));
     if (typeof value !== 'object' || value === null) return this.#count('null'.length);
     if (ArrayBuffer.isView(value)) return this.#count(value.byteLength);
     if (depth < depthMax && this.#count(1) && this.#addContents(value, depth + 1)) return true;
     this.enclosing.push(value);
     return false;
+  }
+
+  /** Counting the digits of a number takes as long as encoding it. So a number counts as one digit, until the longest digits could reach the limit. */
+  #lengthOf(number: number): number {
+    if (this.length + this.#roughLength > this.#lengthMax) return String(number).length;
+    this.#roughLength += numberLengthMax;
+    return 1;
   }
 
   #addContents(value: object, depth: number): boolean {
@@ -67,7 +73,9 @@ class JsonMeter {
     } else if (isFrozenMap(value)) {
       for (const pair of value) if (!this.add(pair, depth)) return false;
     } else
-      for (const key of Object.keys(value)) {
+      for (const key in value) {
+        // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
+        if (!Object.prototype.hasOwnProperty.call(value, key)) continue;
         const item = (value as Readonly<Record<string, unknown>>)[key];
         if (item !== undefined && !(this.#count(key.length + 4) && this.add(item, depth))) return false;
       }
