@@ -1,4 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+import { crc32 } from 'node:zlib';
 import {
   InvalidError,
   type NodeId,
@@ -8,6 +9,7 @@ import {
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
+import { useNativeCrc32 } from '@paxakos/core/internal';
 import { realTime, TroubleReporter } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 import { unlistedNode } from '@paxakos/settings/internal';
@@ -97,6 +99,7 @@ class Tcp implements TcpTransport {
   #closing: Promise<void> | undefined;
 
   constructor(options: CheckedTcpOptions, listed: ReadonlyMap<NodeId, string> | undefined) {
+    useNativeCrc32(crc32);
     this.#options = options;
     this.#listed = listed;
   }

@@ -16,7 +16,7 @@ const present = join(scratch, 'present');
 /** Answers each message with one more visit. `formatVersionMax` keeps the way back open. */
 const program = `import { startReplica } from 'paxakos';
 const replica = await startReplica({ storage: process.argv[2], maps: { visits: true }, formatVersionMax: ${previousFormatMax}, stopOnSignals: true });
-const image = new Uint8Array(100_000).fill(7);
+const image = new Uint8Array(200_000).fill(7);
 process.on('message', async () => {
   const { value = image } = (await replica.maps.visits.get('image')) ?? {};
   if (Buffer.compare(value, image) !== 0) throw new Error('the bytes have changed');

@@ -10,3 +10,8 @@ export function isBytes(value: unknown): value is Uint8Array {
 export function copyOfBytes(bytes: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytes);
 }
+
+/** Copies bytes that are a small part of their buffer, such as a frame or a log entry. Otherwise, keeping them would keep the whole buffer in memory. */
+export function detached(bytes: Uint8Array): Uint8Array {
+  return bytes.buffer.byteLength <= 2 * bytes.length ? bytes : new Uint8Array(bytes);
+}

@@ -30,7 +30,7 @@ export interface DividedPart {
  */
 export interface ClientChannel {
   /** Sends bytes to a process. Never throws and never waits. The node sends by id alone, and never connects to an address that a client names. */
-  send(client: NodeId, bytes: Uint8Array): void;
+  send(client: NodeId, bytes: Uint8Array, isInline?: boolean): void;
   /** Calls `listener` for each message. If the sender does not know the cluster's id yet, `sender.cluster` is `undefined` (rule P13). */
   onMessage(listener: (sender: Sender, bytes: Uint8Array) => void): void;
 }

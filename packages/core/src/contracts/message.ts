@@ -351,6 +351,8 @@ export interface ChannelMessage {
   readonly type: 'channel';
   readonly channel: string;
   readonly bytes: Uint8Array;
+  /** A hint that the receiver runs on this machine, and takes long bytes inside the message. A communicator may ignore it, and need not deliver it. */
+  readonly isInline?: boolean;
 }
 
 /** Every message between nodes. */

@@ -19,6 +19,7 @@ import {
   varint,
 } from '../bytes/layout.ts';
 import type { AcceptanceMessage, CommitMessage, Message, ProgressMessage, PromiseMessage } from '../contracts/index.ts';
+import type { ChannelMessage } from '../contracts/message.ts';
 import { entryIdBytesMax } from './entry.ts';
 import { fact, founding } from './members.ts';
 import { checkRun, entries, entry, proposals, run } from './proposals.ts';
@@ -29,6 +30,7 @@ const channelBytesMax = 255;
 const incarnation = longId;
 const committed = varint;
 const data = block();
+const channelName = text(channelBytesMax);
 const id = block(entryIdBytesMax);
 const flag = omitted(storedAs<true | undefined, boolean>(boolean, Boolean, (isSet) => isSet || undefined));
 
@@ -81,7 +83,16 @@ const progress: Layout<Omit<ProgressMessage, 'type'>> = {
 
 const leaderVote = omitted(optional(record<NonNullable<CommitMessage['vote']>>({ incarnation, accepted: round })));
 
-const layout = union<Message>('a message has an unknown type', {
+/** A message of a channel whose bytes never travel as a separate block. Only a receiver that reads version 10 of `paxakos/storage` knows it. */
+type InlineChannelMessage = Omit<ChannelMessage, 'type' | 'isInline'> & { readonly type: 'inlineChannel' };
+type WireMessage = Exclude<Message, ChannelMessage> | Omit<ChannelMessage, 'isInline'> | InlineChannelMessage;
+
+const rest: Layout<Uint8Array> = {
+  write: (writer, bytes) => writer.raw(bytes),
+  read: (reader) => reader.raw(reader.remaining),
+};
+
+const layout = union<WireMessage>('a message has an unknown type', {
   prepare: [1, record({ number, from: round })],
   promise: [2, promise],
   supplanted: [3, record({ refused: number, greatest: number })],
@@ -98,7 +109,7 @@ const layout = union<Message>('a message has an unknown type', {
   meet: [14, record({ incarnation, bound: boolean, founding })],
   founded: [15, record({ founding, receiver: optional(fact), committed })],
   rejoin: [16, record({ incarnation, since: optional(varint), attempt: round })],
-  channel: [17, record({ channel: text(channelBytesMax), bytes: data })],
+  channel: [17, record({ channel: channelName, bytes: data })],
   announce: [18, record({ incarnation })],
   announced: [19, record({ life: longId })],
   challenge: [20, record({ incarnation, nonce: varint })],
@@ -111,14 +122,17 @@ const layout = union<Message>('a message has an unknown type', {
   support: [27, record({ number, incarnation, beat: varint, committed, data })],
   readQuery: [28, record({ query: varint, through: varint, mustBid: flag })],
   readAnswer: [29, record({ query: varint, incarnation, last: varint, isLeader: boolean })],
+  inlineChannel: [30, record({ channel: channelName, bytes: rest })],
 });
 
 /** Writes a message. Throws if a value in it is invalid or too long. In that case, the writer contains a partial message. */
 export function encodeMessage(writer: ByteWriter, message: Message): void {
-  layout.write(writer, message);
+  const isInline = message.type === 'channel' && message.isInline === true;
+  layout.write(writer, isInline ? { ...message, type: 'inlineChannel' } : message);
 }
 
 /** Decodes the remaining bytes of the reader as one message. Throws a `MalformedError` unless they are exactly one valid message. */
 export function decodeMessage(reader: ByteReader): Message {
-  return readWhole(layout, reader);
+  const message = readWhole(layout, reader);
+  return message.type === 'inlineChannel' ? { ...message, type: 'channel' } : message;
 }

@@ -3,7 +3,9 @@
 export { useNativeBytes } from '../bytes/base64.ts';
 export { binaryCodecOf, decodeWith } from '../bytes/binary-codec.ts';
 export { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
+export { useNativeCrc32 } from '../bytes/crc32.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
+export { detached } from '../bytes/is-bytes.ts';
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
 export { stateCodecOf } from '../bytes/state-codec.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';

@@ -323,3 +323,18 @@ test('H123: afterTransfers waits for the blocks that are arriving from a peer un
   clock.advance(2_000);
   t.deepEqual(seen, ['lost 2']);
 });
+
+test('blocks: the bytes of an inline message arrive with it, and without a request', async (t) => {
+  const bytes = new Uint8Array(300 * kibibyte).map((_, at) => at >>> 4);
+  const message = { type: 'channel', channel: 'c', bytes } as const;
+  for (const frameBytesMax of [64 * kibibyte, 1_024 * kibibyte]) {
+    const { sender, receiver } = await pair(frameBytesMax);
+    for (const frame of await sender.framesOf({ ...message, isInline: true })) receiver.wire.deliver(frame);
+    await flushMicrotasks();
+    t.deepEqual(
+      receiver.received.map(([, each]) => textOf(each)),
+      [textOf(message)],
+    );
+    t.is(receiver.wire.sent.length, 0);
+  }
+});

@@ -4,7 +4,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
 import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
-import { crc32 } from '../../src/bytes/crc32.ts';
+import { crc32, useNativeCrc32 } from '../../src/bytes/crc32.ts';
 import { decodeUtf8, encodeUtf8, isWellFormed } from '../../src/bytes/utf8.ts';
 import { node, number } from '../communicator/arbitraries.ts';
 
@@ -110,4 +110,12 @@ test('crc32: returns the same checksum as zlib', (t) => {
       return crc32(bytes, Math.min(from, bytes.length)) === zlibCrc32(bytes.subarray(from));
     }),
   );
+});
+
+test('crc32: gives the same checksums once it uses zlib', (t) => {
+  const bytes = new Uint8Array(5_000).map((_, at) => at * 7 + (at >>> 8));
+  const checksums = (): number[] => [crc32(bytes), crc32(bytes, 3, 4_001), crc32(bytes, 9, 2_000, 0xfedcba98)];
+  const before = checksums();
+  useNativeCrc32(zlibCrc32);
+  t.deepEqual(checksums(), before);
 });

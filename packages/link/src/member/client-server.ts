@@ -7,7 +7,7 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
-import type { ClientChannel, InternalHost } from '@paxakos/core/internal';
+import { type ClientChannel, detached, type InternalHost } from '@paxakos/core/internal';
 import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { Resequencer } from '@paxakos/requests';
 import {
@@ -22,6 +22,7 @@ import {
   wireVersion,
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
+import { fitsInline } from '../wire/message-weight.ts';
 import { AnswerWindows } from './answer-windows.ts';
 import { attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
@@ -84,7 +85,7 @@ export class ClientServer {
     this.#registry = new ClientRegistry(host.clock);
     const answerWith = (client: KnownClient, id: number, answer: Answer): Uint8Array => {
       table.end(client, id, answer);
-      return this.#send(client.id, { type: 'answer', id, answer });
+      return this.#send(client.id, { type: 'answer', id, answer }, true, client.isLocal);
     };
     this.#answers = new AnswerWindows(host, answerWith, () => queries.scheduler.resume());
     const dueAt = (): number => (host.node.members.all === this.#announced ? this.#repeatAt : 0);
@@ -209,6 +210,7 @@ export class ClientServer {
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
     const { id } = message;
+    client.isLocal = message.isLocal === true;
     const sent = this.#answers.sentFor(client, id);
     if (sent !== undefined) return this.#channel.send(sender.id, sent);
     const isAppend = message.type === 'append';
@@ -224,8 +226,7 @@ export class ClientServer {
   }
 
   #begin(sender: Sender, client: KnownClient, message: RequestMessage): void {
-    // The payload is copied, because a view would keep its whole frame in memory.
-    const own = { ...message, payload: message.payload.slice() };
+    const own = { ...message, payload: detached(message.payload) };
     const request = this.#table.begin(client, message);
     const run = (): void => {
       if (client.running.get(own.id) === request) void this.#run(sender, client, own, request);
@@ -274,12 +275,12 @@ export class ClientServer {
     );
   }
 
-  #send(client: NodeId, statement: MemberStatement, hasCapacity = true): Uint8Array {
+  #send(client: NodeId, statement: MemberStatement, hasCapacity = true, isLocal = false): Uint8Array {
     const { id, round, status, members } = this.#host.node;
     const isMember = members.all.some((member) => member.id === id);
     const isServing = hasCapacity && isMember && !this.#isStopping && servingStatuses.includes(status);
     const bytes = encodeMemberMessage({ applied: round, stamp: this.#stamp, isServing, ...statement });
-    this.#channel.send(client, bytes);
+    this.#channel.send(client, bytes, isLocal && fitsInline(bytes));
     return bytes;
   }
 }

@@ -60,6 +60,8 @@ export interface KnownClient {
   /** Remembers the client's appends and their answers, so that each append runs once. A query may safely run again, so its answer is not kept. */
   readonly appends: RequestTable<Answer>;
   heardAt: number;
+  /** True if the last request has said that the client runs on this machine. */
+  isLocal?: boolean;
   /** The digest of the requests that have no answer yet. */
   digest: number;
   readonly order: ArrivalOrder;

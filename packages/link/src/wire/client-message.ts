@@ -17,6 +17,8 @@ const longQueryVersion = 8;
 const unorderedVersion = 9;
 /** This bit of a request's type stands for `readsBinary`. Only a member that declares version 10 of `paxakos/storage` gets it. */
 const binaryFlag = 0x80;
+/** This bit stands for `isLocal`, and comes only with `binaryFlag`. */
+const localFlag = 0x40;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -29,6 +31,8 @@ export const openMax = 16_384;
 interface AnswerForm {
   /** True if the client reads the binary form of the default codec, so that the answer may have that form. Set only on a received request. */
   readonly readsBinary?: boolean;
+  /** True if the client runs on the member's machine, and takes long answers inside their messages. Set only on a received request. */
+  readonly isLocal?: boolean;
 }
 
 export interface AppendRequest extends AnswerForm {
@@ -189,12 +193,13 @@ function idsIn(message: ProbeMessage | TallyMessage | ReceiptMessage): readonly 
 }
 
 /** Pass `readsBinary` only if both sides read the binary form of the default codec. Otherwise, an entry in that form is converted. */
-export function encodeClientMessage(message: ClientMessage, readsBinary = false): Uint8Array {
+export function encodeClientMessage(message: ClientMessage, readsBinary = false, isLocal = false): Uint8Array {
   const writer = new ByteWriter();
   const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
   writer.u8(versionOf(message) ?? laterVersions[type] ?? 1);
-  writer.u8(types.indexOf(type) | (readsBinary && 'payload' in message ? binaryFlag : 0));
+  const flags = readsBinary && 'payload' in message ? binaryFlag | (isLocal ? localFlag : 0) : 0;
+  writer.u8(types.indexOf(type) | flags);
   if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
     writer.longId(message.rival);
@@ -257,8 +262,8 @@ export function readAll<Item>(reader: ByteReader, read: () => Item): readonly It
 
 function readMessage(reader: ByteReader, version: number): ClientMessage {
   const code = reader.u8();
-  const type = types[code & ~binaryFlag];
-  const form = (code & binaryFlag) !== 0 && { readsBinary: true };
+  const type = types[code & ~(binaryFlag | localFlag)];
+  const form = (code & binaryFlag) !== 0 && { readsBinary: true, isLocal: (code & localFlag) !== 0 };
   if (type === undefined) throw new MalformedError('an unknown type');
   if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
   if (type === 'present') return { type, rival: reader.longId(), since: reader.varint() };

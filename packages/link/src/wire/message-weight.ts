@@ -17,3 +17,11 @@ export const receiptWeight: number = 64 * 1_024;
 export function weightOf(bytes: number): number {
   return bytes < weighedBytesMin ? 0 : Math.max(bytes, Math.min(2 * bytes, windowWeight / 16));
 }
+
+/**
+ * Returns true if a message between two processes of one machine should not travel as a block. Both sides would hash the block, and keep it for a
+ * resend, which gains nothing on a link that is fast and loses nothing. A message above half a window would delay the others for too long.
+ */
+export function fitsInline({ length }: Uint8Array): boolean {
+  return length >= blockBytesMin && length <= windowWeight / 2;
+}

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { Fifo } from '@paxakos/core/internal';
+import { detached, Fifo } from '@paxakos/core/internal';
 import { bytesOf, changeBytesMax, changesMax } from '../../state/entries/change-history.ts';
 import { idOf, type KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapChange } from '../../state/entries/map-entry.ts';
@@ -85,7 +85,7 @@ export class WatchBacklogs {
   }
 
   #add(backlog: Backlog, change: MapChange): void {
-    backlog.changes.push(detached(change));
+    backlog.changes.push(change.value === undefined ? change : { ...change, value: detached(change.value) });
     backlog.bytes += bytesOf(change);
     this.#changesBytes += bytesOf(change) + changeOverheadBytes;
     this.#dropWhile(backlog, () => backlog.changes.size > changesMax || backlog.bytes > changeBytesMax);
@@ -114,10 +114,3 @@ export class WatchBacklogs {
 }
 
 const keyOf = (selection: KeySelection): string => `${Number(selection.isPrefix)}${idOf(selection)}`;
-
-/** Copies a value that is a small part of its log entry. Otherwise, the value would keep the whole entry in memory. */
-function detached(change: MapChange): MapChange {
-  const { value } = change;
-  if (value === undefined || value.buffer.byteLength <= 2 * value.length) return change;
-  return { ...change, value: new Uint8Array(value) };
-}

@@ -8,11 +8,6 @@ const isBinary = ({ value }: Valued): boolean => value !== undefined && isBinary
 
 export const hasBinaryValue = ({ operations }: MapCall): boolean => operations.some(isBinary);
 
-/** Copies a value that is a small part of its buffer, such as a log entry. Otherwise, keeping the value would keep the whole buffer in memory. */
-export function detached(value: Uint8Array): Uint8Array {
-  return value.buffer.byteLength <= 2 * value.length ? value : new Uint8Array(value);
-}
-
 /** Returns an item, a change or an operation with its value in the text form. */
 export function withTextValue<Item extends Valued>(item: Item): Item {
   return isBinary(item) ? { ...item, value: textFormOf(item.value as Uint8Array) } : item;
