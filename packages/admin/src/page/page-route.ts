@@ -24,13 +24,13 @@ const html = `<!doctype html>
 <div id="cards">
 <section id="problems" hidden></section>
 <section id="members" hidden></section>
-<section id="processes" hidden></section>
 <section id="locks" hidden></section>
 <section id="elections" hidden></section>
 <section id="schedules" hidden></section>
 <section id="jobs" hidden></section>
 <section id="presence" hidden></section>
 <section id="maps" hidden></section>
+<section id="processes" hidden></section>
 <section id="recent" hidden></section>
 </div>
 </main>

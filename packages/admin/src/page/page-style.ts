@@ -90,7 +90,8 @@ h2:focus-visible { outline: none; }
 :is(a, button, input) { scroll-margin-block: 80px; }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
 #view:not(.runs) th:last-child, #schedules:has(.buttons) th:last-child { width: 190px; }
-#schedules:has(.buttons) th:is(:nth-child(1), :nth-child(4), :nth-child(5)) { width: 19%; }
+#schedules:has(.buttons) th:is(:nth-child(1), :nth-child(4)) { width: 22%; }
+#schedules:has(.buttons) th:nth-child(5) { width: 15%; }
 #schedules:has(.buttons) th:nth-child(2) { width: 12%; }
 #schedules:has(.buttons) th:nth-child(3) { width: 10%; }
 #jobs th:first-child { width: 18%; }
@@ -116,7 +117,7 @@ tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color
 .date { font-size: 12px; font-weight: 400; }
 .key, pre { white-space: pre-wrap; }
 td button.key { padding: 0; border: 0; background: none; font-size: inherit; text-align: left; user-select: text; }
-td button.link { padding: 0; border: 0; background: none; font-weight: 400; text-align: left; text-decoration: underline; white-space: normal; }
+:is(td, #verdict) button.link { padding: 0; border: 0; background: none; font-weight: 400; text-align: left; text-decoration: underline; white-space: normal; }
 button.key::before { content: '\\25b8\\a0' / ''; }
 button.key[aria-expanded='true']::before { content: '\\25be\\a0' / ''; }
 .brief { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
@@ -149,13 +150,15 @@ textarea { font: 13px/1.45 ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', mo
   td:not(:first-child)::before { content: attr(data-label); display: block; font-size: 12px; color: var(--soft); }
   #members td { grid-column: span 2; }
   #members td::before { content: none; }
-  #members td:first-child, #members td:nth-child(2) { grid-column: span 3; }
-  #members td:nth-child(2) { text-align: right; }
+  #members td:nth-child(2) { grid-column: span 4; text-align: right; }
+  #processes td:not(:first-child) { grid-column: span 2; }
   #members td:nth-child(3) { grid-column: 1 / -1; }
   #members td:nth-child(n + 4)::before { content: attr(data-label); }
   #schedules td:not(:first-child) { grid-column: span 3; }
-  #schedules td[data-label='Actions']:last-child { grid-column: 1 / -1; }
+  #schedules td:is([data-label='Actions'], [data-label='Last run'], [data-label='Runs']):not(:first-child) { grid-column: 1 / -1; }
   #view td:nth-child(3), #view:not(.map) td:nth-child(2), #view.map td:nth-child(4) { grid-column: span 3; }
+  #view.runs td:nth-child(2) { grid-column: span 4; }
+  #view.runs td:nth-child(3) { grid-column: span 2; }
   td[data-label='Actions']:not(:first-child)::before { content: none; }
   td:empty { display: none; }
   td :is(.buttons, .holder) button { padding: 7px 14px; }

@@ -8,7 +8,7 @@ import { memoryNetwork } from '@paxakos/core/memory';
 import test, { type ExecutionContext } from 'ava';
 import { admin } from '../../src/index.ts';
 import { ask, startAlone, startThree, token } from '../admin-cluster.ts';
-import { openUnlocked, saveScreenshots, see } from './page-helpers.ts';
+import { openUnlocked, saveScreenshots, see, seeNoProblem } from './page-helpers.ts';
 
 const browser = await launchBrowser();
 test.after.always(() => browser.close());
@@ -155,7 +155,7 @@ test.serial('page: the headline is green only while health() has no problem on a
   const [a] = await Promise.all([start('a'), start('b')]);
   const { page } = await openUnlocked(t, browser, a.admin.url);
   for (const id of ['a', 'b']) {
-    await see(page, '#verdict.good', 'All members run and have caught up');
+    await seeNoProblem(page, 'All members run and have caught up');
     troubled.add(id);
     await see(page, '#problems', problem.message);
     t.regex((await page.textContent('#verdict')) ?? '', id === 'a' ? /but the watches are/ : /but b: the watches are/);

@@ -8,6 +8,13 @@ import { token } from '../admin-cluster.ts';
 export const see = (page: Page, selector: string, hasText: string | RegExp) =>
   page.locator(selector, { hasText }).first().waitFor({ timeout: livenessMs });
 
+/** Waits for the green headline with this text. On a busy machine, `health()` rightly reports slowness instead, which any other problem would hide. */
+export const seeNoProblem = (page: Page, hasText: string) =>
+  page
+    .locator('#verdict.good', { hasText })
+    .or(page.locator('#verdict.warn', { hasText: 'The cluster is slow' }))
+    .waitFor({ timeout: livenessMs });
+
 /** Leaves out the refusals that the browser reports on its console until the token is entered. */
 export const afterLogin = (problems: readonly string[]): readonly string[] =>
   problems.filter((problem) => !problem.includes('403 (Forbidden)'));

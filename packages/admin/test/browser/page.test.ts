@@ -10,7 +10,7 @@ import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { admin, type ProcessStatus } from '../../src/index.ts';
 import { answerWith, serve, startAlone, token } from '../admin-cluster.ts';
-import { afterLogin, saveScreenshots, see } from './page-helpers.ts';
+import { afterLogin, saveScreenshots, see, seeNoProblem } from './page-helpers.ts';
 
 const name = '<script>document.title="broken"</script><img src=x>';
 const browser = await launchBrowser();
@@ -126,7 +126,10 @@ test('page: lists the processes of a single machine, and asks for no token if no
     version: 2,
     lacks: null,
   };
-  const api = { processes: (): ProcessStatus[] => [host, { ...host, pid: 8, role: 'unfit', lacks: 'the type "fee"' }] };
+  const reserves = Array.from({ length: 30 }, (_, at): ProcessStatus => ({ ...host, pid: 100 + at, role: 'reserve' }));
+  const api = {
+    processes: (): ProcessStatus[] => [host, { ...host, pid: 8, role: 'unfit', lacks: 'the type "fee"' }, ...reserves],
+  };
   const transport = memoryNetwork().transport('a');
   const node = await createNode({ id: 'a', members: ['a'], transport, state: coordinated() })
     .with(defineDecoration()({ name: 'sharedMember', inert: api, install: () => api }))
@@ -134,9 +137,13 @@ test('page: lists the processes of a single machine, and asks for no token if no
     .start();
   t.teardown(async () => void (await node.stop()));
   const { page, problems } = await openPage(browser, `${node.admin.url}`);
-  await see(page, '#verdict', 'Running on one machine');
+  await seeNoProblem(page, 'Running on one machine');
   await see(page, '#processes tr', '7 on <b>web</b>ahost0.5.02');
   await see(page, '#processes tr', 'unfit lacks the type "fee"');
+  await page.getByRole('button', { name: 'Next page of processes' }).click();
+  await see(page, '#processes tbody', /^123 on/);
+  await page.getByRole('searchbox').fill('unfit');
+  t.is(await page.locator('#processes tbody tr').count(), 1);
   t.false(await page.isVisible('#login'));
   t.deepEqual(problems, []);
   await saveScreenshots(page, 'machine');
@@ -149,10 +156,10 @@ test('the head of the page is not green while a job has failed permanently, and 
   const { page } = await openPage(browser, `${node.admin.url}`);
   await see(page, '#verdict.warn', '1 job has failed permanently');
   await node.schedules.cancel('mail', 'ada');
-  await see(page, '#verdict.good', 'Running on one machine');
+  await seeNoProblem(page, 'Running on one machine');
   node.maps.config.countEvictions(1_250);
   await see(page, '#maps tr', '1,250 evicted');
-  t.is(await page.isVisible('#verdict.warn'), false);
+  t.notRegex((await page.textContent('#verdict')) ?? '', /failed|evicted/);
   await node.maps.config.set('key', 'a value');
   await see(page, '#maps tr', /not shown$/);
 });

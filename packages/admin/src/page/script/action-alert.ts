@@ -10,7 +10,7 @@ export interface Alert {
 
 /** `action` continues the words "the request to", as in `pause the kind "mail"`. */
 export function alertOf(action: string, failure: Failure): Alert {
-  const { done, effect, message, remedy, sentAt } = failure;
+  const { code, done, effect, message, remedy, sentAt } = failure;
   // The page words its own refusals in full.
   if (sentAt === undefined) return { tone: 'bad', text: textOf(failure) };
   const request = `the ${done ? 'last ' : ''}request to ${action}`;
@@ -20,5 +20,7 @@ export function alertOf(action: string, failure: Failure): Alert {
     return { tone: 'warn', text: sentences(['the cluster works again', done, outcome]) };
   }
   const outcome = { unknown: doubt, none: `${request} has changed nothing`, failed: `${request} has failed` };
-  return { tone: 'bad', text: sentences([done, outcome[effect ?? 'failed'], message, remedy]) };
+  // The rest of this message has a cause for each member, and would cover the screen of a phone. The card of problems shows it.
+  const cause = code === 'PAXAKOS_NO_QUORUM' ? message.split('; ')[0] : message;
+  return { tone: 'bad', text: sentences([done, outcome[effect ?? 'failed'], cause, remedy]) };
 }

@@ -3,6 +3,8 @@ import { button, type Content, h, keyed, set, soft } from './elements.ts';
 import { number } from './texts.ts';
 
 export const pageLength = 25;
+/** A card with more rows than this has a search field. */
+export const unsearchedRowsMax = 10;
 
 export function searchForm(label: string, onSearch: (text: string) => unknown, ...more: Content[]): HTMLElement {
   const input = set(h('input'), {

@@ -3,7 +3,7 @@ import type { Overview, Page } from '../../answers.ts';
 import { type CardRange, firstRange, type PartName } from './card-ranges.ts';
 import { byId, type Content, chip, h, keyed, keyOf, rowOf, table } from './elements.ts';
 import { kindButton } from './job-actions.ts';
-import { pageLength, pager, prefixForm } from './list-controls.ts';
+import { pageLength, pager, prefixForm, unsearchedRowsMax } from './list-controls.ts';
 import { canAct, page } from './page-state.ts';
 import { electionCells, kindCells, lockCells, mapCells, presenceCells } from './part-cells.ts';
 import { arrange, fill } from './patch.ts';
@@ -22,9 +22,6 @@ interface CardLayout<Part, Item> {
   readonly cellsOf: (item: Item, at: number, part: Part) => Content[];
   readonly buttonsOf?: (item: Item) => Content;
 }
-
-/** A card with more rows than this has a search field. */
-const unsearchedRowsMax = 10;
 
 /** The last answer for each part. A card keeps showing it while the node cannot read that part. */
 const lastParts = new Map<PartName, { readonly part: Page; readonly range: CardRange }>();

@@ -2,7 +2,7 @@
 import type { RunResult, RunStatus, ScheduleStatus } from '@paxakos/schedules';
 import type { ScheduleSummaries } from '../../answers.ts';
 import { pauseButton } from './actions.ts';
-import { button, type Content, chip, h, keyed, link, set, soft, type Tone } from './elements.ts';
+import { button, type Content, chip, h, keyed, link, none, set, soft, type Tone } from './elements.ts';
 import { endRunButton } from './lock-actions.ts';
 import { memberTime } from './member-clock.ts';
 import { canAct } from './page-state.ts';
@@ -70,8 +70,8 @@ export function scheduleCells(
     [link({ schedule: name }, name), isOverdue && [' ', chip('overdue', 'bad')], running.map(runningItem)],
     typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(` ${timeZone}`)],
     nextRun(schedule),
-    last === null ? soft('none') : lastRun(last, runs),
-    [runs.length > 0 && strip(runs), soft(totals.join(', ') || 'none')],
+    last === null ? none() : lastRun(last, runs),
+    totals.length === 0 ? none() : [runs.length > 0 && strip(runs), soft(totals.join(', '))],
   ];
 }
 
