@@ -3,6 +3,7 @@ import type { Storage } from '@paxakos/core/contracts';
 import { DirectorySetting } from './directory/directory-setting.ts';
 import type * as calls from './files/file-calls.ts';
 import { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile } from './files/file-calls.ts';
+import { fileThreads } from './files/file-threads.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { segmentNumber } from './log/segment.ts';
@@ -36,6 +37,9 @@ export const files: Pick<
   typeof calls,
   'chmod' | 'lstat' | 'mkdir' | 'readdir' | 'readText' | 'rename' | 'stat' | 'unlink' | 'writeFile'
 > = { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile };
+
+/** Starts the thread that a storage needs when it opens. The caller can load its code meanwhile. */
+export const prepareFileThread = (): void => fileThreads.prepare();
 
 /** Creates a directory and its parents, as a storage does. */
 export const makeDirectory = (directory: string): Promise<void> => makeDirectories(nodeFileSystem, directory);

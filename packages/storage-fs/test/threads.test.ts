@@ -58,6 +58,19 @@ function changeThreads(t: ExecutionContext, change: (program: string) => string)
 const list = { name: 'readdir', args: ['/'] };
 const inPool = async (): Promise<unknown> => 'pool';
 
+test.serial('prepare: starts one thread before the first call, which then uses that thread', async (t) => {
+  const started = changeThreads(t, (program) => program);
+  const own = new FileThreads();
+  own.prepare();
+  own.prepare();
+  t.is(started.length, 1);
+  await once(started[0] as Worker, 'message');
+  await sleep(0);
+  own.prepare();
+  t.deepEqual(await own.run(list, inPool), readdirSync('/'));
+  t.is(started.length, 1);
+});
+
 test.serial('fsStorage: opens, appends, saves, reads and closes while the pool is full', async (t) => {
   t.timeout(60_000);
   const directory = await temporaryDirectory(t);

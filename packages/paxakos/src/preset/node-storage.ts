@@ -5,13 +5,17 @@ import type { LoggerOption } from '@paxakos/logging';
 import { ProblemLog } from '@paxakos/logging/internal';
 import { isUrl } from '@paxakos/settings/internal';
 import { type DirectoryWait, fsStorage } from '@paxakos/storage-fs';
+import { prepareFileThread } from '@paxakos/storage-fs/internal';
 
 type StorageOption = string | URL | Storage | false | undefined;
 
 export const isDirectory = (storage: unknown): storage is string | URL => typeof storage === 'string' || isUrl(storage);
 
 export function storageOf(option: StorageOption, wait: DirectoryWait | undefined): Storage | false | undefined {
-  return isDirectory(option) ? fsStorage({ directory: option, ...(wait && { wait }) }) : option;
+  if (!isDirectory(option)) return option;
+  const storage = fsStorage({ directory: option, ...(wait && { wait }) });
+  prepareFileThread();
+  return storage;
 }
 
 /** Converts `storageWaitMs` to the storage's `wait` option. Even with 0, a start waits for a `paxakos` command that is changing the directory. */

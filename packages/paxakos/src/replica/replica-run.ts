@@ -97,6 +97,9 @@ export class ReplicaRun implements Candidate {
   onState(state: StandbyState): void {
     if (state.name === 'failed') return this.#fail(state.error);
     void this.watch.refresh();
+    // Load the client while the member's thread loads its own code. If that fails, `connect` reports the error.
+    if (state.name === 'loading')
+      void Promise.allSettled([import('@paxakos/client'), import('@paxakos/coordination/internal')]);
     const err = 'error' in state ? state.error : undefined;
     if (err === undefined) return;
     if (state.name === 'heir') this.watch.lastError = err;

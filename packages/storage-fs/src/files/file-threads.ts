@@ -66,6 +66,12 @@ export class FileThreads {
     return await this.run(call, inPool);
   }
 
+  /** Starts the first thread now, so that the first call need not wait for it. */
+  prepare(): void {
+    if (this.usesPool || this.#count > 0 || this.#isGrowing) return;
+    void this.#next().then((thread) => thread && this.#release(thread));
+  }
+
   #next(): Promise<FileThread | undefined> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);

@@ -7,7 +7,8 @@ import { type DefinedMember, definedKey } from '../../member/member-definition.t
 import { equipmentOf } from '../../member/service-parts.ts';
 import { ofProcess } from '../../preset/of-process.ts';
 import { release } from '../../release.ts';
-import { type Abilities, abilitiesOf, unfitError } from '../census/abilities.ts';
+import type { Abilities } from '../census/abilities.ts';
+import { unfitError } from '../census/unfit-error.ts';
 import type { Card } from '../folder/census-files.ts';
 import { HeirSockets } from '../folder/heir-sockets.ts';
 import { OwnCard } from '../folder/own-card.ts';
@@ -62,7 +63,9 @@ export class Candidacy {
     const equipment = equipmentOf(definition, task.member);
     const begunAt = Date.now();
     let abilities: Abilities | undefined;
-    const content = (): Card => {
+    const content = async (): Promise<Card> => {
+      // This import is large. Here, it runs while the member's thread starts, instead of delaying that start.
+      const { abilitiesOf } = await import('../census/abilities.ts');
       // This calls the application's `create`. If that throws, no card file is written, and the member reports the error when it starts.
       abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
