@@ -17,7 +17,7 @@ export const handlerJobMutants = [
     ['a handler loses its job', 'changeJobs(this.#operations,', 'changeJobs(this.#operations.slice(1),'],
   ]),
   ...of('coordination/maps/transactions/with-jobs', simulation, [
-    ['a transaction commits without its job', 'hasSchedules ? change :', 'hasSchedules ? () => void change :'],
+    ['a transaction commits without its job', 'jobPlanner(change,', 'jobPlanner(() => void change,'],
   ]),
   ...of(
     'coordination/maps/calls/run-calls',

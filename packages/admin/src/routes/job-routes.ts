@@ -16,6 +16,7 @@ import type { OverviewRange } from './overview-range.ts';
 /** The overview shows this many running and this many failed jobs for each of the first `sampledKindsMax` kinds. */
 const samplesMax = 5;
 const sampledKindsMax = 10;
+const firstPortion = 16;
 const pageLengthMax = 500;
 
 const withoutJobs = { waiting: 0, due: 0, delayed: 0, running: 0, failed: 0, nextAt: null, oldestDueAt: null };
@@ -66,12 +67,19 @@ async function listKinds(call: Call): Promise<JobKindsAnswer> {
 async function listJobs(call: Call): Promise<JobsAnswer> {
   const { fields, node } = call;
   const limit = fields.integer('limit', 1, pageLengthMax) ?? 100;
-  const range = { ...fields.some('state', 'group'), after: fields.text('after', ''), limit: limit + 1 };
+  const range = { ...fields.some('state', 'group'), after: fields.text('after', '') };
   await schedulesOf(call);
   const latestVersion = currentMaps(node.host)?.lastJobVersion ?? 0;
-  const found = await findJobs(call, range);
-  const { items, hasMore } = boundedPage(found, limit, (job: JobStatus) => job);
-  return { jobs: items, hasMore, isStale: false, latestVersion };
+  // A few large jobs fill a page, so the portions begin small. A group's listing may repeat a job, so they are collected by key.
+  const found = new Map<string, JobStatus>();
+  for (let [after, portion] = [range.after, firstPortion]; ; portion *= 2) {
+    const count = Math.min(portion, limit + 1 - found.size);
+    const next = await findJobs(call, { ...range, after, limit: count });
+    for (const job of next) found.set(job.key, job);
+    const { items, hasMore } = boundedPage(found.values(), limit, (job) => job);
+    if (hasMore || next.length < count) return { jobs: items, hasMore, isStale: false, latestVersion };
+    after = (next.at(-1) as JobStatus).key;
+  }
 }
 
 async function getJob(call: Call): Promise<JobAnswer> {

@@ -8,7 +8,7 @@ const dataOf = (key: string, bytes: number): string => key.padEnd(bytes - 2, '.'
 for (const kind of ['members', 'clients'] as const) {
   test(`${kind}: a backlog of large jobs is listed whole, and each job runs once with its data`, async (t) => {
     const cluster = await jobCluster(kind);
-    const keys = range(12).map((at) => `key ${at + 10}`);
+    const keys = range(10, 21).map((at) => `key ${at}`);
     for (const key of keys) await cluster.plan(key, undefined, dataOf(key, 300_000));
     const listed = await cluster.jobs();
     t.deepEqual(
