@@ -47,7 +47,7 @@ export class LeaseTableFullError extends PaxakosError {
   constructor(names: readonly string[]) {
     super(
       'PAXAKOS_LEASE_TABLE_FULL',
-      `${described(names)} could not be acquired, because the lease table is full: release leases that you no longer need, or limit the number of calls that wait`,
+      `${described(names)} could not be acquired, because the lease table is full. It holds 65,536 holders and waiters, and 4,096 sessions, and a process needs one session for each value of durationMs: use fewer different values of durationMs, or fewer leases and waiting calls`,
     );
     this.lease = names[0] as string;
   }

@@ -4,9 +4,8 @@ import { PaxakosError } from '@paxakos/core/contracts';
  * - `thrown`: the function has thrown. `cause` has the `name`, the `message` and the `code` of that error.
  * - `result`: the result is a promise, is too large, or is refused by the codec.
  * - `mutation`: the function changes the state.
- * - `limit`: the member has too many different watches.
  */
-export type QueryFailure = 'thrown' | 'result' | 'mutation' | 'limit';
+export type QueryFailure = 'thrown' | 'result' | 'mutation';
 
 /** A query of the application has failed on a member. The member and its state are unharmed. Code: `PAXAKOS_QUERY`. */
 export class QueryError extends PaxakosError {

@@ -140,7 +140,7 @@ test('watch: a member refuses the different watch after 10,000, until one ends',
   const watches = Array.from({ length: 10_001 }, (_, at) => a.watch('nothing', at));
   await clock.run(Promise.all(watches.map((watch) => watch.next())));
   const nexts = watches.map((watch) => watch.next());
-  t.like(await clock.failure(nexts[10_000] as Promise<unknown>), { code: 'PAXAKOS_QUERY', reason: 'limit' });
+  t.like(await clock.failure(nexts[10_000] as Promise<unknown>), { code: 'PAXAKOS_OVERLOADED', effect: 'none' });
   await clock.run(Promise.resolve(watches[0]?.return?.()));
   const { items } = collect(a.watch('balance', 'ada'));
   await clock.pass(100);

@@ -73,4 +73,5 @@ test('H108 a query warns once if freeze forgets what it reads, and not if it onl
   t.deepEqual(cluster.warnings, []);
   for (const _ of [1, 2]) t.is(await cluster.clock.run(node.query('count')), 1);
   t.regex(cluster.warnings.join('\n'), /^freeze or thaw forgets a part of the state: the query "count".*$/);
+  t.like(await cluster.clock.run(node.health()), { isHealthy: true, details: [{ code: 'stateIncomplete' }] });
 });

@@ -26,6 +26,7 @@ import { JobKindMetrics } from './reports/job-kind-metrics.ts';
 import { JobProblems } from './reports/job-problems.ts';
 import { JobWorkers } from './reports/job-workers.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
+import { addScheduleProblems } from './reports/schedule-problems.ts';
 import { statusOf } from './reports/schedule-status.ts';
 import { ScheduleTotals } from './reports/schedule-totals.ts';
 import type { TimeReport } from './runs/cluster-clock.ts';
@@ -157,6 +158,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   clocks.set(data, clock);
   kindMetrics.set(data, metrics);
   const checkOverdueWork = watchOverdueWork(context, index, clock);
+  addScheduleProblems(context, clock);
   checkWithMaps(host, (maps) => {
     checkOverdueWork(maps);
     if (hanging.isScanDue(maps)) void index.read((view) => hanging.scan(view), undefined);

@@ -209,6 +209,8 @@ export class Survey {
 
   #absence(id: NodeId, peer: MemberHealth | undefined): Problem {
     const { own } = this.#answers;
+    if (own.status === 'failed')
+      return { code: 'unasked', message: `${own.id} has failed, so it cannot ask ${id}`, remedy: `ask ${id} itself` };
     if (own.clusterId === null)
       return {
         code: 'unasked',

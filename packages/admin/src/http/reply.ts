@@ -3,8 +3,9 @@ import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { mountRemedy } from './exchange.ts';
 import { jsonOf } from './json.ts';
 
-/** The connection is closed if the client reads nothing for this many milliseconds. */
+/** The connection is closed if the client reads nothing for this many milliseconds, unless the route calls `waitAsAsked`. */
 const stalledMs = 30_000;
+const stalledMsMax = 86_400_000;
 
 const safeHeaders: OutgoingHttpHeaders = {
   // Without `no-transform`, a compressing proxy holds the lines of a stream back.
@@ -19,6 +20,7 @@ const safeHeaders: OutgoingHttpHeaders = {
 export class Reply {
   readonly #response: ServerResponse;
   #hasLines = false;
+  #stalledMs = stalledMs;
 
   constructor(response: ServerResponse) {
     this.#response = response;
@@ -31,6 +33,15 @@ export class Reply {
 
   get hasBegun(): boolean {
     return this.#response.headersSent;
+  }
+
+  /** Waits for a client that reads nothing for as long as its header `paxakos-pause-ms` says, but at most a day. */
+  waitAsAsked(): void {
+    const askedMs = Number(this.#response.req.headers['paxakos-pause-ms']);
+    if (!(askedMs > stalledMs)) return;
+    this.#stalledMs = Math.min(askedMs, stalledMsMax);
+    // The server's own limit for an idle connection applies to the end of the answer.
+    this.#response.setTimeout(this.#stalledMs);
   }
 
   begin(type: string, headers: OutgoingHttpHeaders = {}, status = 200): void {
@@ -58,7 +69,7 @@ export class Reply {
     const response = this.#response;
     if (response.writableEnded || response.destroyed || response.write(chunk)) return;
     await new Promise<void>((resolve) => {
-      const limit = new TimeLimit(realTimers, stalledMs, () => response.destroy());
+      const limit = new TimeLimit(realTimers, this.#stalledMs, () => response.destroy());
       const end = (): void => {
         limit.cancel();
         response.off('drain', end).off('close', end);
@@ -74,11 +85,15 @@ export class Reply {
 
   /**
    * Ends a stream that has failed. A stream of JSON lines ends with `lastLine`. A binary stream cannot carry such a line, so its connection is
-   * destroyed, and the client does not take the data for complete.
+   * destroyed, and the client does not take the data for complete. Only a client that asks for trailers gets the line as the trailer `paxakos-error`.
    */
   breakOff(lastLine: object): void {
-    if (this.#response.writableEnded) return;
-    if (!this.#hasLines) this.#response.destroy();
-    else this.#response.end(`${JSON.stringify(lastLine)}\n`);
+    const response = this.#response;
+    if (response.writableEnded) return;
+    if (this.#hasLines) return void response.end(`${JSON.stringify(lastLine)}\n`);
+    if (response.req.headers['paxakos-trailers'] !== 'true' || !response.chunkedEncoding)
+      return void response.destroy();
+    response.addTrailers({ 'paxakos-error': Buffer.from(JSON.stringify(lastLine)).toString('base64') });
+    response.end();
   }
 }

@@ -1,3 +1,5 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { causesText } from '@paxakos/core/internal';
 import type { Survey } from '../cluster/survey.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -23,6 +25,7 @@ async function send({ node, reply, signal }: Call): Promise<void> {
   const isRebuilt = node.host.node.status === 'disoriented';
   const snapshot = await node.host.node.takeSnapshot({ consistency: 'stale' });
   const isStale = isBehind && !(isRebuilt && isLatest(await node.survey(), snapshot.round));
+  reply.waitAsAsked();
   reply.begin('application/octet-stream', {
     'paxakos-round': snapshot.round,
     'paxakos-stale': String(isStale),
@@ -39,6 +42,12 @@ export function backupRoute(): Route {
     running += 1;
     try {
       await send(call);
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') || error.cause === undefined) throw error;
+      call.node.host.reportError('state.freeze', error);
+      // The other members have the same state, so it is of no use to ask them.
+      const message = `${error.message}${causesText(error.message, error)}`;
+      throw new Refusal(error.code, message, 'correct the state or its freeze(), so that the codec can encode it');
     } finally {
       running -= 1;
     }

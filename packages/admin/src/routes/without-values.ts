@@ -10,6 +10,7 @@ import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
  */
 const plainCodes: ReadonlySet<string> = new Set(
   `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes gapOpen memberJoining memberStranded migrationFailed watchesFull jobsFailed jobsPaused loopEnded
+  clockWrong copiesDiffer runsFailing runsHanging stateIncomplete
   deadlock differs diskNearlyFull disconnected disoriented dropped lost mapsNearlyFull memberDown memberTooOld noAddress noMajority notMember notVoting occupied outdated reconnected recovered
   changeWaiting refused slow slowStorage stateEdited statesDiffer stopped stopping stranded unasked unfounded unheard unjoined unreachable workOverdue`.split(
     /\s+/,

@@ -21,7 +21,7 @@ export async function backup(path: string, given: ConnectionArguments): Promise<
 
 async function download(given: ConnectionArguments, write: (chunk: Uint8Array) => Promise<void>): Promise<Written> {
   const client = await connect(given, longMs);
-  const response = await withProgress(() => 'waiting for the snapshot', client.open('GET', '/api/backup', {}));
+  const { copy, response } = await withProgress(() => 'waiting for the snapshot', client.download('/api/backup'));
   const isStale = response.headers['paxakos-stale'] === 'true' || client.isOld;
   if (isStale && given.stale !== true) {
     response.destroy();
@@ -32,6 +32,6 @@ async function download(given: ConnectionArguments, write: (chunk: Uint8Array) =
   warnIfStale({ isStale });
   if (response.headers['paxakos-rebuilt'] === 'true')
     say('a handler has thrown, so this backup ends before that entry. Keep the directory, whose log has the rest');
-  const checked = await checkBackup('the answer of the member', client.chunks(response), write);
+  const checked = await checkBackup('the answer of the member', copy(write));
   return { ...summaryOf(checked), bytes: checked.bytes, isStale };
 }

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { ErrorAnswer } from '@paxakos/admin';
+import { endWithin, realTimers } from '@paxakos/core/plugin-kit';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 import type { DirectoryAccess } from './directory-access.ts';
@@ -13,6 +14,13 @@ export interface RequestOptions {
   /** The request fails if the member sends nothing for this many milliseconds. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** A binary answer whose headers have arrived. */
+export interface Download {
+  readonly response: IncomingMessage;
+  copy(this: void, write: (chunk: Uint8Array) => Promise<void>): AsyncIterable<Uint8Array>;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -126,6 +134,36 @@ export class AdminClient {
     throw this.#noEndpoint(response, method === 'POST');
   }
 
+  /**
+   * Requests a binary stream. `copy` of the result passes each chunk to `write` before it yields the chunk. Both sides wait for a slow `write` for as long
+   * as they wait for an answer.
+   */
+  async download(path: string): Promise<Download> {
+    const timeoutMs = this.#timeoutMs;
+    const headers = { 'paxakos-pause-ms': `${timeoutMs + answerMs}`, 'paxakos-trailers': 'true' };
+    const response = await this.open('GET', path, {}, { timeoutMs, headers });
+    return { response, copy: (write) => this.#copy(response, write) };
+  }
+
+  async *#copy(response: IncomingMessage, write: (chunk: Uint8Array) => Promise<void>): AsyncGenerator<Buffer> {
+    const { socket } = response;
+    for await (const chunk of this.chunks(response)) {
+      // The member cannot send while nobody reads, so this time does not count as its silence.
+      socket.setTimeout(0);
+      const written = write(chunk);
+      if (!(await endWithin(realTimers, this.#timeoutMs, written))) {
+        const problem = `the reader of the output has taken nothing for ${this.#timeoutMs / 1_000} s`;
+        throw new CommandError(`${problem}: check that program or disk, or pass a greater --timeout`);
+      }
+      await written;
+      socket.setTimeout(this.#timeoutMs);
+      yield chunk;
+    }
+    const trailer = response.trailers['paxakos-error'];
+    if (trailer !== undefined)
+      throw errorOf(this.#parsed(Buffer.from(trailer, 'base64').toString(), response, false) as ErrorAnswer);
+  }
+
   /** Yields the chunks of a body. */
   async *chunks(response: IncomingMessage, mayHaveEffect = false): AsyncGenerator<Buffer> {
     try {
@@ -152,7 +190,7 @@ export class AdminClient {
     method: string,
     path: string,
     fields: Fields,
-    { signal, timeoutMs }: RequestOptions,
+    { headers: further, signal, timeoutMs }: RequestOptions,
   ): Promise<IncomingMessage> {
     const url = new URL(`${this.#target.replace(/\/+$/, '')}${path}`);
     const body = method === 'POST' ? JSON.stringify(fields) : undefined;
@@ -162,6 +200,7 @@ export class AdminClient {
     const { request } = url.protocol === 'https:' ? await import('node:https') : await import('node:http');
     const headers = {
       accept: 'application/json',
+      ...further,
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
     };

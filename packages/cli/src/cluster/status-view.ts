@@ -2,7 +2,13 @@ import type { ClusterStatus, MemberStatus, Problem } from '@paxakos/admin';
 import { tableOf } from '../terminal/output.ts';
 
 /** The codes of the problems that each member finds in the replicated state. Their figures differ if a member lags. */
-const ofSharedState: ReadonlySet<string> = new Set(['jobsFailed', 'jobsPaused', 'mapsNearlyFull']);
+const ofSharedState: ReadonlySet<string> = new Set([
+  'jobsFailed',
+  'jobsPaused',
+  'mapsNearlyFull',
+  'runsFailing',
+  'runsHanging',
+]);
 /** The codes of the problems that concern the cluster if several members report them in the same words. */
 const ofCluster: ReadonlySet<string> = new Set(['memberJoining', 'memberStranded', 'memberTooOld', 'workOverdue']);
 
@@ -78,13 +84,15 @@ export const hasThrown = ({ problems }: MemberStatus): boolean => problems.some(
 
 function stateOf(member: MemberStatus): string {
   const { isCaughtUp, isReachable, isVoting, role } = member;
-  if (!isReachable) return 'unreachable';
+  if (!isReachable) return member.problems.some(({ code }) => code === 'unasked') ? 'unknown' : 'unreachable';
+  if (member.status === 'failed') return 'failed';
   if (hasThrown(member)) return 'handler threw';
   if (!isCaughtUp) return 'catching up';
   return isVoting || role === 'learner' ? 'up' : 'not voting';
 }
 
 function summaryOf({ canLose, hasMajority, leader, members, node }: ClusterStatus): string {
+  if (members.some(({ id, status }) => id === node && status === 'failed')) return `${node} has failed`;
   if (!hasMajority) return `no majority, as ${node} sees it`;
   if (members.length === 1) return `running on one machine; ${node} is the only member`;
   return `${leader === null ? 'no leader' : `leader ${leader}`}; can lose ${canLose} more member${canLose === 1 ? '' : 's'}`;

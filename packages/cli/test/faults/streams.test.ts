@@ -2,7 +2,7 @@
 // With `ulimit -f`, the kernel cuts a write short and refuses the next one, as on a full disk.
 import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -10,7 +10,7 @@ import { admin } from '@paxakos/admin';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, isVerifying, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { startNode } from 'paxakos';
+import { defineMember, type LogEntry, startNode, startReplica } from 'paxakos';
 import { program } from '../demo-run.ts';
 import type { Ran } from '../run-command.ts';
 
@@ -223,4 +223,45 @@ test.serial('a slip is named in the words of the command line', async (t) => {
     t.is(ended.code, code, line);
     t.regex(ended.err, message);
   }
+});
+
+test.serial('backup: blames a reader that pauses for longer than --timeout, and not the member', async (t) => {
+  const { node, sh } = await startShell(t);
+  for (let key = 0; key < 10; key += 1) await node.maps.m.set(`${key}`, 'x'.repeat(200_000));
+  const reader = 'until grep -q paxakos: said; do sleep 0.1; done; cat > /dev/null';
+  const { out } = await sh(`touch said; paxakos backup - --timeout 3s 2> said | (${reader}); cat said`);
+  t.regex(out, /the reader of the output has taken nothing for 3 s.*--timeout/);
+});
+
+if (isVerifying)
+  test.serial('backup: waits for a reader that pauses for 35 s', async (t) => {
+    t.timeout(180_000);
+    const { node, sh } = await startShell(t);
+    // The backup must be larger than the buffers of the sockets.
+    for (let key = 0; key < 100; key += 1) await node.maps.m.set(`${key}`, 'x'.repeat(200_000));
+    t.regex((await sh('paxakos backup - | (sleep 35; paxakos inspect -)')).out, /is an intact backup/);
+  });
+
+test.serial('backup and status name the cause if the state cannot be encoded', async (t) => {
+  const storage = dataFolder(t);
+  const counter = (frozen: object) => ({
+    apply: (_entry: LogEntry<'count'>) => void Object.assign(frozen, { count: 1n }),
+    freeze: () => ({ ...frozen }),
+  });
+  const padding = Array.from({ length: 3_000 }, () => 'x'.repeat(1_000));
+  const member = defineMember({ state: { create: () => counter({ padding }), thaw: counter } });
+  await using replica = await startReplica({ storage, member, logger: false });
+  await replica.append({ id: '1', type: 'count' });
+  const paxakos = (...words: string[]): Promise<Ran> =>
+    new Promise((resolve) => {
+      execFile(process.execPath, [program, ...words, '--data', storage], (error, out, err) =>
+        resolve({ code: error === null ? 0 : error.code, out, err }),
+      );
+    });
+  const file = join(dataFolder(t), 'backup');
+  const { code, err } = await paxakos('backup', file);
+  t.not(code, 0);
+  t.regex(err, /could not be frozen.*count is 1n.*correct the state/);
+  t.false(existsSync(file));
+  t.regex((await paxakos('status')).out, /the log keeps growing.*count is 1n/);
 });

@@ -1,4 +1,4 @@
-import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
+import { AppendError, InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { encodeWithin, OpenCalls } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
@@ -91,5 +91,6 @@ async function resultOf(name: string, asking: Promise<QueryAnswer>): Promise<Uin
       `correct the name, or reload the member's process; its queries are: ${answer.known.join(', ') || 'none'}`,
     );
   const { reason, problem, cause } = answer;
+  if (reason === 'limit') throw new AppendError('PAXAKOS_OVERLOADED', 'none', `the query ${showText(name)} ${problem}`);
   throw new QueryError(name, reason, problem, cause && { cause: Object.assign(new Error(cause.message), cause) });
 }

@@ -21,7 +21,8 @@ export type QueryAnswer =
   | { readonly type: 'unknown'; readonly known: readonly string[] }
   | {
       readonly type: 'failure';
-      readonly reason: QueryFailure;
+      /** `'limit'`: the member has too many different watches. */
+      readonly reason: QueryFailure | 'limit';
       readonly problem: string;
       readonly cause?: { readonly name: string; readonly message: string; readonly code?: string };
     };

@@ -1,4 +1,10 @@
-import { type Decoration, optional, type StateFactory, showText } from '@paxakos/core/contracts';
+import {
+  type Decoration,
+  type DecorationProblem,
+  optional,
+  type StateFactory,
+  showText,
+} from '@paxakos/core/contracts';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { type ClientService, type ClientServices, type ClientsNeeds, LocalLink } from '@paxakos/link';
 import { checkRequest } from '@paxakos/link/internal';
@@ -59,7 +65,10 @@ export function versionedQueries<Q>(
         const queries = new Map<string, OwnQuery>();
         for (const [name, read] of Object.entries(version.queries)) {
           const trial = new MutationTrial(version.state, mayCopy, codec, clock);
-          const onForgotten = (): void => host.reportTrouble({ type: 'warning', reason: forgottenText(name) });
+          const onForgotten = (): void => {
+            host.problems.add(incompleteProblem);
+            host.reportTrouble({ type: 'warning', reason: forgottenText(name) });
+          };
           queries.set(name, new OwnQuery(read, codec, trial, onForgotten));
         }
         byVersion.set(version, queries);
@@ -74,6 +83,14 @@ export function versionedQueries<Q>(
     },
   });
 }
+
+const incompleteProblem = (): DecorationProblem => ({
+  code: 'stateIncomplete',
+  message:
+    'freeze or thaw forgets a part of the state, so a query, which the log of the member names, has another result after a restart',
+  remedy: 'let freeze return all that the handlers change, and let thaw restore it',
+  isTolerated: true,
+});
 
 const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;

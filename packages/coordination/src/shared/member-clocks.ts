@@ -1,6 +1,7 @@
 import {
   type Channel,
   type ClusterId,
+  type DecorationProblem,
   ExiledError,
   type NodeId,
   type NodeInfo,
@@ -81,6 +82,8 @@ class ClockPoll implements MemberClocks {
    */
   readonly #offsets = new Map<NodeId, number>();
   readonly #wrong = new Set<NodeId>();
+  /** Set if the last poll found this member's own clock wrong: the time of the majority minus this node's monotonic clock. */
+  #majorityOffset: number | undefined;
   #question: Question | undefined;
   /** True once this node has been a member. Until then, a reading waits for the node to be added, instead of failing as exiled. */
   #hasBeenMember = false;
@@ -89,6 +92,7 @@ class ClockPoll implements MemberClocks {
   constructor(host: InternalHost) {
     this.#host = host;
     this.wallClock = () => host.clock.wallNow?.() ?? Date.now();
+    host.problems.add(() => this.#problem());
     // The name of the channel is part of the format, although recipes use it too.
     this.#channel = host.channel('time', 'schedules');
     const format = host.format('scheduleTime');
@@ -185,6 +189,8 @@ class ClockPoll implements MemberClocks {
   #checkClocks(answers: ReadonlyMap<NodeId, number>, { reached, ceiling }: ClusterTime): void {
     for (const [id, time] of answers) {
       const offMs = time > ceiling ? time - ceiling : reached - time;
+      if (id === this.#host.node.id)
+        this.#majorityOffset = offMs > wrongMs ? reached - this.#host.clock.now() : undefined;
       if (offMs <= wrongMs) this.#wrong.delete(id);
       if (offMs <= wrongMs || this.#wrong.has(id)) continue;
       this.#wrong.add(id);
@@ -194,6 +200,15 @@ class ClockPoll implements MemberClocks {
         reason: `${problem}. Maps, schedules and recipes ignore it. Synchronise that clock`,
       });
     }
+  }
+
+  /** Each member reports only its own clock, because it sees the correction of that clock without a further poll. */
+  #problem(): DecorationProblem | undefined {
+    if (this.#majorityOffset === undefined) return undefined;
+    const aheadMs = this.wallClock() - (this.#host.clock.now() + this.#majorityOffset);
+    if (Math.abs(aheadMs) <= wrongMs) return undefined;
+    const message = `the clock of this member is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${aheadMs > 0 ? 'ahead of' : 'behind'} the majority`;
+    return { code: 'clockWrong', message, remedy: 'synchronise that clock', isTolerated: true };
   }
 
   #timeout({ answers }: Question): NoQuorumError {

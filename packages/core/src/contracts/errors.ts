@@ -47,10 +47,17 @@ export class InvalidError extends PaxakosError {
  */
 const stopAdvice = (): string => Reflect.get(globalThis, Symbol.for('paxakos.stopAdvice')) ?? '';
 
-/** The node is stopping or has stopped. Code: `PAXAKOS_STOPPED`. */
+/** Returns the end of the message of a call that the end of its node has interrupted. `cause` is the error that has ended the node, if any. */
+const endText = (cause: unknown): string => (cause instanceof Error ? `: ${cause.message}` : stopAdvice());
+
+/** The node is stopping, has stopped, or has failed with the error in `cause`. Code: `PAXAKOS_STOPPED`. */
 export class StoppedError extends PaxakosError {
-  constructor(what: string) {
-    super('PAXAKOS_STOPPED', `${what}: the node has been stopped${stopAdvice()}`);
+  constructor(what: string, cause?: unknown) {
+    super(
+      'PAXAKOS_STOPPED',
+      `${what}: the node has been stopped${endText(cause)}`,
+      cause === undefined ? {} : { cause },
+    );
   }
 }
 
@@ -435,7 +442,7 @@ export class DecorationAppendError extends AppendError {
 /** The node is stopping, has stopped, or has failed permanently. Code: `PAXAKOS_SHUT_DOWN`. */
 export class ShutDownError extends AppendError {
   constructor(effect: AppendEffect, cause?: unknown) {
-    super('PAXAKOS_SHUT_DOWN', effect, `this node is shut down${stopAdvice()}`, cause === undefined ? {} : { cause });
+    super('PAXAKOS_SHUT_DOWN', effect, `this node is shut down${endText(cause)}`, cause === undefined ? {} : { cause });
   }
 }
 

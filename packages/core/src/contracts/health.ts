@@ -46,9 +46,14 @@ export interface RecentError {
  * `'jobsHanging'`: a run goes on after its job was cancelled or replaced. `'runsAbandoned'`: a handler still works after its run was given up.
  * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
  * `'snapshotsFailing'`: the latest snapshot has failed, so the log keeps growing. `'diskNearlyFull'`: less than the storage's reserve is free.
+ * `'runsHanging'`: a run of a schedule is overdue. `'runsFailing'`: the latest run of a schedule has failed.
+ * `'copiesDiffer'`: `verify` discards each state that the member fetches. `'clockWrong'`: the member's clock differs from those of the majority.
+ * `'stateIncomplete'`: `freeze` or `thaw` forgets a part of the state.
  */
 export type DecorationProblemCode =
   | 'appendsWaiting'
+  | 'clockWrong'
+  | 'copiesDiffer'
   | 'diskNearlyFull'
   | 'jobsFailed'
   | 'jobsHanging'
@@ -58,8 +63,11 @@ export type DecorationProblemCode =
   | 'mapsNearlyFull'
   | 'migrationFailed'
   | 'runsAbandoned'
+  | 'runsFailing'
+  | 'runsHanging'
   | 'snapshotsFailing'
   | 'stateEdited'
+  | 'stateIncomplete'
   | 'statesDiffer'
   | 'watchesFull'
   | 'workOverdue';

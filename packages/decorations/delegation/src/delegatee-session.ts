@@ -343,7 +343,7 @@ export class DelegateeSession {
     // If another node leads now, that node decides what happens to the entries that this peer has proposed. So there is no point in
     // waiting for the peer.
     const isLeft = isUnwanted && awaitedMs > this.#parts.times.resendMs() * 2;
-    const replaced = isUnwanted ? this.#noAnswer('it no longer leads') : undefined;
+    const replaced = isUnwanted ? this.#noAnswer('this node no longer takes it for the leader') : undefined;
     for (const request of this.#outbox.open.values()) {
       const { item, phase } = request;
       if (replaced !== undefined && item.mustLead && this.#leave(request, replaced)) continue;

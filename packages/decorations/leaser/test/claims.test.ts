@@ -118,6 +118,19 @@ test('leaser: takeLease rejects immediately if the lease table is full', async (
   await cluster.stopAll();
 });
 
+test('leaser: the error names durationMs if the table is full of sessions', async (t) => {
+  const create = (): LeasingState => {
+    const table = new LeaseTable();
+    for (let at = 0; at < 4_096; at += 1)
+      table.apply({ ...take([{ claim: `c${at}`, names: [`n${at}`] }]), session: `s${at}` });
+    return new LeasingState(table);
+  };
+  const cluster = await startedCluster({ state: { ...leasingStates, create } });
+  const error = await cluster.failure(cluster.node('a').leaser.takeLease('x'));
+  t.regex((error as Error).message, /4,096 sessions.*use fewer different values of durationMs/);
+  await cluster.stopAll();
+});
+
 test('leaser: publishes the value as it was at call time, even if the caller mutates it later', async (t) => {
   const cluster = await startedCluster();
   const value = { urls: ['http://a'] };

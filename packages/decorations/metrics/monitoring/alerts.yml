@@ -57,9 +57,18 @@ groups:
           summary: If one more member of {{ $labels.job }} fails, the cluster may stop.
           description: Restart no member until all members hear each other again.
 
+      - alert: PaxakosDiskFilling
+        expr: paxakos_problem{code=~"snapshotsFailing|diskNearlyFull"} == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.node_id }} has the problem {{ $labels.code }}, and will stop writing once its disk is full.
+          description: paxakos status names the cause. Follow "The disk is full" on the page Troubleshooting of the manual.
+
+      # This rule covers each problem of health() that has no rule of its own. Only a pause, which an operator has asked for, is no alert.
       - alert: PaxakosNodeUnhealthy
         expr: |
-          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull|workOverdue|jobsFailed|jobsPaused"} == 1
+          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull|workOverdue|jobsFailed|jobsPaused|runsHanging|runsFailing|snapshotsFailing|diskNearlyFull"} == 1
             unless on (job, namespace, cluster_name) max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
         for: 2m
         labels: { severity: warning }
@@ -124,29 +133,27 @@ groups:
           description: schedules.list() shows which one. Its runs take too long, or no process could run it.
 
       - alert: PaxakosScheduleOverdue
-        expr: max by (job, namespace, cluster_name) (paxakos_schedules_overdue) > 0
+        expr: max by (job, namespace, cluster_name) (paxakos_problem{code="runsHanging"}) == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: A schedule of {{ $labels.job }} is overdue.
-          description: paxakos schedules list shows which one. Its run does not end, or no process runs it. Set timeoutMs, or remove it.
+          summary: A scheduled run of {{ $labels.job }} does not end.
+          description: paxakos status names the schedule, and the way to end its run. Set timeoutMs.
 
       - alert: PaxakosJobsStuck
-        expr: max by (job, namespace, cluster_name) (paxakos_jobs_failed + paxakos_job_kinds_overdue) > 0
+        expr: max by (job, namespace, cluster_name) (paxakos_problem{code=~"jobsFailed|workOverdue"}) == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: Planned jobs of {{ $labels.job }} have failed permanently, or no process handles them.
-          description: paxakos jobs list shows which ones. Retry or cancel them, or start a process that handles their kind.
+          summary: Jobs of {{ $labels.job }} have failed permanently, or no process takes due jobs or ticks.
+          description: paxakos status names them. Retry or cancel them, or start a process that runs them.
 
       - alert: PaxakosScheduledRunsFailed
-        expr: |
-          max by (job, namespace, cluster_name) (paxakos_schedule_failed_runs)
-            > min_over_time((max by (job, namespace, cluster_name) (paxakos_schedule_failed_runs))[15m:1m])
+        expr: max by (job, namespace, cluster_name) (paxakos_problem{code="runsFailing"}) == 1
         labels: { severity: warning }
         annotations:
-          summary: A scheduled job of {{ $labels.job }} has failed or timed out.
-          description: paxakos schedules list shows which one, and paxakos schedules history shows the error.
+          summary: The latest run of a schedule of {{ $labels.job }} has failed or timed out.
+          description: paxakos status names the schedule, and paxakos schedules history shows the error.
 
       - alert: PaxakosLimitNearlyFull
         expr: paxakos_limit_used / paxakos_limit_max > 0.8
@@ -155,3 +162,14 @@ groups:
         annotations:
           summary: The limit {{ $labels.limit }} of {{ $labels.node_id }} is more than 80 % full.
           description: Once it is full, the node refuses further work of this kind.
+
+      # The limits that a single map has for itself appear only as a problem.
+      - alert: PaxakosMapNearlyFull
+        expr: |
+          max by (job, namespace, cluster_name) (paxakos_problem{code="mapsNearlyFull"}) == 1
+            unless on (job, namespace, cluster_name) paxakos_limit_used / paxakos_limit_max > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A map of {{ $labels.job }} has used more than 80 % of a limit of its own.
+          description: The log of each member names the map. Delete keys, or raise the limit.

@@ -137,9 +137,9 @@ tests:
   - name: a schedule that stays overdue and a failed run are alerts, but a slow run and a pause are not
     interval: 1m
     input_series:
-      - { series: 'paxakos_schedules_overdue{job="j",node_id="a"}', values: 0 1 0x4 1x9 0x20 }
-      - { series: 'paxakos_schedules_paused{job="j",node_id="a"}', values: 1x40 }
-      - { series: 'paxakos_schedule_failed_runs{job="j",node_id="a"}', values: 3x9 4x30 }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="runsHanging"}', values: _ 1 stale _x4 1x9 stale }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="jobsPaused"}', values: 1x40 }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="runsFailing"}', values: _x9 1x9 stale }
     promql_expr_test:
       - { expr: *firing, eval_time: 2m }
       - expr: *firing
@@ -152,11 +152,30 @@ tests:
   - name: a job that has failed for good is an alert until it is gone
     interval: 1m
     input_series:
-      - { series: 'paxakos_jobs_failed{job="j",node_id="a"}', values: 1x5 0x9 }
-      - { series: 'paxakos_job_kinds_overdue{job="j",node_id="a"}', values: 0x15 }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="jobsFailed"}', values: 1x5 stale }
     promql_expr_test:
       - expr: *firing
         eval_time: 3m
         exp_samples:
           - { labels: '{alertname="PaxakosJobsStuck"}', value: 1 }
       - { expr: *firing, eval_time: 10m }
+
+  - name: each problem of health() is exactly one alert
+    interval: 1m
+    input_series:
+      - { series: 'paxakos_problem{job="j",node_id="a",code="snapshotsFailing"}', values: 1x15 }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="workOverdue"}', values: 1x15 }
+      - { series: 'paxakos_problem{job="k",node_id="a",code="mapsNearlyFull"}', values: 1x15 }
+      - { series: 'paxakos_problem{job="j",node_id="a",code="clockWrong"}', values: 1x15 }
+      - { series: 'paxakos_problem{job="j",node_id="b",code="mapsNearlyFull"}', values: 1x15 }
+      - { series: 'paxakos_limit_used{job="j",node_id="b",limit="map_keys"}', values: 90x15 }
+      - { series: 'paxakos_limit_max{job="j",node_id="b",limit="map_keys"}', values: 100x15 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="PaxakosDiskFilling",node_id="a",code="snapshotsFailing"}', value: 1 }
+          - { labels: '{alertname="PaxakosJobsStuck"}', value: 1 }
+          - { labels: '{alertname="PaxakosMapNearlyFull"}', value: 1 }
+          - { labels: '{alertname="PaxakosLimitNearlyFull",node_id="b",limit="map_keys"}', value: 1 }
+          - { labels: '{alertname="PaxakosNodeUnhealthy",node_id="a",code="clockWrong"}', value: 1 }

@@ -59,6 +59,18 @@ test('alerts: each rule uses metrics and labels that exist, and has a test', (t)
   }
 });
 
+test('alerts: each problem that the general rule leaves out has a rule of its own, apart from a pause', (t) => {
+  const rules = read('monitoring/alerts.yml');
+  const codesOf = (pattern: RegExp): string[] =>
+    [...rules.matchAll(pattern)].flatMap((match) => match[1]?.split('|') ?? []);
+  const covered = codesOf(/paxakos_problem\{code=~?"(.*?)"/g);
+  // The rule for a member that is down reads `paxakos_peer_up`, which comes from the same health check, and names that member.
+  t.deepEqual(
+    codesOf(/paxakos_problem\{code!~"(.*?)"/g).filter((code) => !covered.includes(code)),
+    ['memberDown', 'jobsPaused'],
+  );
+});
+
 test('README: lists each metric, and a scrape contains each of them', (t) => {
   for (const name of [
     ...Object.keys(families),

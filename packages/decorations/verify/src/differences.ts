@@ -49,3 +49,10 @@ export class Differences {
     return { code: 'statesDiffer', message, remedy };
   }
 }
+
+/** One wrong copy can be an accident. The problem is tolerated, because the node is unhealthy anyway whenever it has no state. */
+export function copiesProblem(wrongCopies: number): DecorationProblem | undefined {
+  if (wrongCopies < 2) return undefined;
+  const message = `this node has discarded ${wrongCopies} fetched states in a row, because each differed from the state of the majority`;
+  return { code: 'copiesDiffer', message, remedy: DivergedError.copyRemedy.replace('If', 'if'), isTolerated: true };
+}

@@ -3,7 +3,7 @@ import type { InternalHost } from '@paxakos/core/internal';
 import { DivergedError } from '@paxakos/errors';
 import { CheckpointInitiator } from './checkpoint-initiator.ts';
 import { CheckpointSchedule } from './checkpoint-schedule.ts';
-import { Differences } from './differences.ts';
+import { copiesProblem, Differences } from './differences.ts';
 import type { Digest } from './digest.ts';
 import { DigestVotes } from './digest-votes.ts';
 import { Digester } from './digester.ts';
@@ -101,6 +101,8 @@ export class Verifier {
   /** The last round in which a voter's state differed, or in which a majority agreed only thanks to unconfirmed copies from snapshots. */
   #lastDoubted: RoundNum = 0;
   #lastUndecided: RoundNum = 0;
+  /** The number of fetched states in a row that were ejected without ever having been confirmed. */
+  #wrongCopies = 0;
   /** The round of the state at the last call of `recheck`, and the time of that call. */
   #rechecked: Comparison;
   #comparison: Comparison | undefined;
@@ -130,6 +132,7 @@ export class Verifier {
     this.#changedIn = host.node.round;
     this.#rechecked = { round: host.node.round, at: this.checkedAt };
     host.problems.add(() => this.#differences.problem(host.clock.now()));
+    host.problems.add(() => copiesProblem(this.#wrongCopies));
     this.#initiator = new CheckpointInitiator({
       host,
       announce: (round) => this.#announce(round),
@@ -367,12 +370,14 @@ export class Verifier {
     // are far behind.
     if (verdict === 'diverged') return round > (this.lastConfirmed ?? 0) ? this.#diverged(round) : undefined;
     this.lastConfirmed = Math.max(this.lastConfirmed ?? 0, round);
+    this.#wrongCopies = 0;
     this.onCheck({ type: 'equal', round });
     this.#wakeAll();
   }
 
   #diverged(round: RoundNum): void {
-    const error = new DivergedError((this.lastConfirmed ?? 0) + 1, round);
+    this.#wrongCopies = this.#origin.isCopy && this.lastConfirmed === undefined ? this.#wrongCopies + 1 : 0;
+    const error = new DivergedError((this.lastConfirmed ?? 0) + 1, round, this.#wrongCopies);
     this.#changed(round);
     this.#host.eject(error).catch(() => {});
     this.onCheck({ type: 'diverged', round, error });

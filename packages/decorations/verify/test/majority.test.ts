@@ -4,7 +4,7 @@ import { catchUp } from '@paxakos/catch-up';
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
-import { add, setMembers } from './test-state.ts';
+import { add, type Sum, setMembers } from './test-state.ts';
 
 async function started(ids = ['a', 'b', 'c'], place = 'below') {
   const cluster = new TestCluster({ ids });
@@ -223,4 +223,45 @@ test('verify: the default answerMs follows a slow network, and a given one does 
     t.is(cluster.clock.now - askedAt > 5_000, verify.answerMs === undefined);
     await cluster.stopAll();
   }
+});
+
+/** Returns a cluster whose node c gets another digest than its peers for each state that it has thawed, as with the header of a database file. */
+async function withWrongCopies() {
+  const all = await started();
+  const { cluster, start } = all;
+  await cluster.stop('c');
+  const verify = { everyRounds: 20, digest: ({ sum }: Sum) => `${sum}` };
+  for (const id of ['a', 'b']) {
+    await cluster.stop(id);
+    await start(id, { verify });
+  }
+  await start('c', { verify: { ...verify, digest: ({ sum }) => `${sum}, thawed` } });
+  for (let round = 20; round <= 200; round += 20) {
+    await cluster.appendTo('a', round);
+    await cluster.clock.pass(6_000);
+  }
+  return all;
+}
+
+test('verify: a node whose fetched states keep differing backs off, and names digest', async (t) => {
+  const { cluster } = await withWrongCopies();
+  const { length } = cluster.events('c', 'install');
+  t.true(length >= 3 && length <= 8, `${length} snapshots`);
+  t.regex(cluster.checks('c', 'diverged').at(-1)?.error.message ?? '', /fetched.*pass digest/);
+  const { details } = await cluster.clock.run(cluster.node('c').health());
+  t.regex(details.find(({ code }) => code === 'copiesDiffer')?.remedy ?? '', /pass digest/);
+  await cluster.stopAll();
+});
+
+test('verify: a node that backs off fetches a state at once if the majority needs it', async (t) => {
+  const { cluster, crash } = await withWrongCopies();
+  const installs = (): number => cluster.events('c', 'install').length;
+  // The pause after this snapshot lasts for a minute or more.
+  for (const before = installs(); installs() === before || cluster.node('c').status !== 'disoriented'; )
+    await cluster.clock.pass(1_000);
+  const before = installs();
+  crash('b');
+  await cluster.clock.pass(20_000);
+  t.true(installs() > before);
+  await cluster.stopAll();
 });

@@ -174,8 +174,8 @@ if (isVerifying)
     for (let key = 0; key < 10_000; key += 1) collect(node.watch('page', { key }));
     await clock.pass(100);
     t.like(await clock.run(collect(heavy.watch('page', { key: 'new' })).end), {
-      code: 'PAXAKOS_QUERY',
-      reason: 'limit',
+      code: 'PAXAKOS_OVERLOADED',
+      effect: 'none',
     });
     t.like(await clock.run(heavy.health()), { details: [{ code: 'watchesFull' }] });
     t.like(await change(), [{ value: { turns: 2 } }]);

@@ -80,8 +80,8 @@ async function untaken(context: MemberContext, time: CorrectedClock): Promise<re
   return context.host.node.read(
     (state) => {
       const names: string[] = [];
-      for (const { name, lanes } of totals?.untakenAt(time.now()) ?? []) {
-        const isRun = lanes.some((lane) => leasesIn(state).holderOf(lockOf(name, lane)) !== undefined);
+      for (const { name, running } of totals?.untakenAt(time.now()) ?? []) {
+        const isRun = running.some(({ lane }) => leasesIn(state).holderOf(lockOf(name, lane)) !== undefined);
         if (!isRun && names.push(name) > namedMax) break;
       }
       return names;

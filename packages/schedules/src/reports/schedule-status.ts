@@ -58,6 +58,14 @@ export function overdueFrom(record: ScheduleRecord): number {
   );
 }
 
+/** Returns the number of the latest runs that have failed. An interrupted run says nothing about the job, so it neither counts nor ends the row. */
+export function failuresInARow(record: ScheduleRecord): number {
+  if (record.last?.outcome === 'succeeded') return 0;
+  const runs = historyOf(record).filter(({ outcome }) => outcome !== 'interrupted');
+  const success = runs.findIndex(({ outcome }) => outcome === 'succeeded');
+  return success === -1 ? runs.length : success;
+}
+
 export function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
   const { scheduledAt, startedAt, node, token, attempt, isTriggered } = run;
   return { scheduledAt: isoOf(scheduledAt), startedAt: isoOf(startedAt), node, token, attempt, isTriggered };

@@ -2,19 +2,21 @@ import type { MemberContext } from '@paxakos/coordination';
 import { mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination/internal';
 import { pause } from '@paxakos/core/plugin-kit';
 import { DueQueue } from '@paxakos/requests/internal';
-import { isPaused, isRecord } from '../record/schedule-record.ts';
-import { overdueFrom, untakenFrom } from './schedule-status.ts';
+import { type ClaimedRun, isPaused, isRecord } from '../record/schedule-record.ts';
+import { failuresInARow, overdueFrom, untakenFrom } from './schedule-status.ts';
 
 /** What one schedule adds to the totals. */
-interface Summary {
+export interface Summary {
   readonly name: string;
   readonly missed: number;
   readonly failed: number;
   readonly paused: number;
   readonly overdueFrom: number;
   readonly untakenFrom: number;
-  /** The lane number of each run in progress. It names the lock that the run holds. */
-  readonly lanes: readonly number[];
+  /** The number of the latest runs that have failed. It is 0 during a pause. */
+  readonly failuresInARow: number;
+  /** The runs in progress. */
+  readonly running: readonly ClaimedRun[];
 }
 
 /** While the totals are first computed from the stored schedules, that work yields to the event loop after this many keys. */
@@ -60,6 +62,8 @@ class Totals {
   failed = 0;
   paused = 0;
   isLoaded = false;
+  /** The schedules whose latest run has failed. */
+  readonly failing: Set<Summary> = new Set();
   /** The summaries by key. The value is `undefined` for a trigger, and for a record that this release cannot read. */
   readonly #summaries = new Map<string, Summary | undefined>();
   readonly #isCurrent = (summary: Summary): boolean => this.#summaries.get(`${summary.name}\n`) === summary;
@@ -76,6 +80,7 @@ class Totals {
       this.#add(former, -1);
       this.#overdue.delete(former);
       this.#untaken.delete(former);
+      this.failing.delete(former);
     }
     const summary = summaryOf(key, value);
     if (value === undefined) this.#summaries.delete(key);
@@ -84,6 +89,7 @@ class Totals {
     this.#add(summary, 1);
     this.#overdue.add(summary);
     this.#untaken.add(summary);
+    if (summary.failuresInARow > 0) this.failing.add(summary);
   }
 
   overdueAt(now: number): ReadonlySet<Summary> {
@@ -112,7 +118,8 @@ function summaryOf(key: string, record: unknown): Summary | undefined {
     paused: Number(isPaused(record)),
     overdueFrom: overdueFrom(record),
     untakenFrom: untakenFrom(record),
-    lanes: record.running.map(({ lane }) => lane),
+    failuresInARow: isPaused(record) ? 0 : failuresInARow(record),
+    running: record.running,
   };
 }
 
@@ -136,6 +143,11 @@ export class ScheduleTotals {
   /** The number of schedules plus the number of triggers that wait for their run. It is too low until the watch has loaded all keys. */
   get count(): number {
     return this.#current().keyCount;
+  }
+
+  /** The schedules that are failing or overdue, as far as the watch has loaded them. It does not start the watch. */
+  get known(): Pick<Totals, 'failing' | 'overdueAt'> | undefined {
+    return this.#totals;
   }
 
   /** Resolves to the totals once all schedules are loaded, or to `undefined` while the node has no state. It needs no majority. */

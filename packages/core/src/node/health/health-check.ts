@@ -8,7 +8,7 @@ import type {
 } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
 import type { IncarnationId } from '../../contracts/numbers.ts';
-import { thrownText } from '../../internal/index.ts';
+import { causesText, thrownText } from '../../internal/index.ts';
 import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
 import { floorProblem } from '../members/format-floor.ts';
 import { loopProblem, problem, tolerated } from '../runtime/health-problem.ts';
@@ -110,8 +110,10 @@ export class HealthCheck {
 
   /** The error of a snapshot is not for clients, so only the node's own health quotes it. */
   #detailOf({ code, message, remedy }: DecorationProblem): HealthProblem {
-    const cause = code === 'snapshotsFailing' ? ` (${escapeText(thrownText(this.#core.snapshots.failure))})` : '';
-    return { code, message: `${escapeText(message)}${cause}`, remedy };
+    if (code !== 'snapshotsFailing') return { code, message: escapeText(message), remedy };
+    const { failure } = this.#core.snapshots;
+    const text = escapeText(thrownText(failure));
+    return { code, message: `${message} (${text}${causesText(text, failure)})`, remedy };
   }
 
   /** Probes the other members. Resolves once all of them have answered, the time is up, or the node stops. */
