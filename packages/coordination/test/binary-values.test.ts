@@ -42,7 +42,17 @@ test('H41: a client that reads only JSON gets binary values through each kind of
     encode: (value) => jsonCodec.encode(value),
     decode: (bytes) => jsonCodec.decode(Buffer.from(JSON.stringify(JSON.parse(Buffer.from(bytes).toString())))),
   };
-  const { maps } = await cluster.connect('old', 'c', { codec });
+  const frames: Buffer[] = [];
+  const transport = cluster.network.transport('old');
+  const open = transport.open.bind(transport);
+  transport.open = (self, receive, name) => {
+    const record: typeof receive = (frame, sender) => {
+      frames.push(Buffer.from(frame));
+      receive(frame, sender);
+    };
+    return open(self, record, name);
+  };
+  const { maps } = await cluster.connect('old', 'c', { codec, transport });
   const bytes = bytesOf(1_000);
   const { config } = (await cluster.connect('new', 'a')).maps;
   await clock.run(Promise.all([config.set('k', bytes), config.set('l', bytes)]));
@@ -58,5 +68,6 @@ test('H41: a client that reads only JSON gets binary values through each kind of
     (await config.set('k', bytes).then(() => watch.next())).value?.value,
   ];
   for (const value of await clock.run(reads())) t.true(isSame(value, bytes));
+  t.true(frames.length > 0 && !frames.some((frame) => frame.includes(Buffer.from(bytes))));
   await clock.run(Promise.resolve(watch.return?.()));
 });

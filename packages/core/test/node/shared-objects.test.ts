@@ -222,7 +222,7 @@ test('H102: a decoration gets the parts of the round in which it has frozen the 
   const [frozen, discarded] = [node.freezer.freezeState(), node.freezer.freezeState()];
   discarded?.discard?.();
   await clock.run(node.append(entry(19_999)).then((commit) => commit.applied()));
-  t.true(Buffer.concat([...(frozen ?? [])]).equals(Buffer.concat(expected)));
+  t.true(Buffer.concat([...(frozen ?? [])] as Uint8Array[]).equals(Buffer.concat(expected as Uint8Array[])));
 });
 
 test('H82: while entries wait for the copy of a large state, the node commits and reads', async (t) => {
