@@ -7,7 +7,7 @@ import { memoryNetwork } from '@paxakos/core/memory';
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import { answerWith, startAlone, startMember, token } from '../admin-cluster.ts';
-import { fitsWidth, openUnlocked, saveScreenshots, see } from './page-helpers.ts';
+import { fitsWidth, openUnlocked, saveScreenshots, see, seeNoProblem } from './page-helpers.ts';
 
 const browser = await launchBrowser();
 test.after.always(() => browser.close());
@@ -61,6 +61,27 @@ test.serial('page: ends a run that hangs, and the schedule goes on', async (t) =
   await until('the next run', () => signals.length > 1);
   t.deepEqual(problems(), []);
 });
+
+test.serial(
+  'page: the headline names a schedule that hangs or fails, as health() does, and leads to its row',
+  async (t) => {
+    const node = await startAlone(t);
+    let runCount = 0;
+    void node.schedules.run('sync', 500, ({ signal }) => (++runCount === 1 ? once(signal, 'abort') : fail()), lasting);
+    const { page, press } = await openUnlocked(t, browser, node.admin.url, 360);
+    await see(page, '#verdict.warn', /^Work is stuck.*the schedule "sync"/);
+    const hanging = (await node.health()).details.find(({ code }) => code === 'runsHanging');
+    t.true((await page.textContent('#verdict'))?.includes(`${hanging?.message}`));
+    await saveScreenshots(page, 'hanging', false);
+    await press('Show the schedules');
+    t.is(await page.evaluate('document.activeElement.textContent'), 'Schedules');
+    await press(/^End run/);
+    await press('End the run');
+    await see(page, '#verdict.warn', /^A schedule has failed.*"sync"/);
+    await press('Pause the schedule "sync"');
+    await seeNoProblem(page, 'Running on one machine');
+  },
+);
 
 test.serial('page: shows the stuck lock first, and each long list has a search and pages', async (t) => {
   const options = { id: 'a', members: [{ id: 'a' }], transport: memoryNetwork().transport('a') };
@@ -204,7 +225,7 @@ test.serial('page: without a token, lists runs without their errors, and offers 
   t.teardown(() => page.close());
   await see(page, '#schedules', /running on a.*failed/);
   await see(page, '#locks', 'report');
-  t.is(await page.locator('main button').count(), 0);
+  t.is(await page.locator('#cards button').count(), 0);
   await page.getByRole('link', { name: 'sync' }).click();
   await page.reload();
   await see(page, '#view tbody', /failed on a.*needs the token/);
