@@ -7,5 +7,5 @@ test('the manifest requests the memory that the manual advises, which covers the
   const sizes = read('docs/guides/sizes.md');
   const requested = Number(/memory: (\d+)Mi/.exec(read('deploy/statefulset.yaml'))?.[1]);
   t.true(sizes.includes(`request **${requested} MiB**`));
-  t.true(requested * 2 ** 20 > 1.25e6 * Number(/default limit \| \d+ MB \| (\d+) MB/.exec(sizes)?.[1]));
+  t.true(requested * 2 ** 20 > 1.25e6 * Number(/default limit of bytes \| \d+ MB \| (\d+) MB/.exec(sizes)?.[1]));
 });

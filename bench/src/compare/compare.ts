@@ -18,7 +18,7 @@ export async function compare(options: CompareOptions): Promise<void> {
   // A path that cannot be written must fail before the run.
   if (json !== undefined) appendFileSync(json, '');
   const profiles = options.profile === undefined ? undefined : new Profiles(options.profile);
-  const isBusy = (loadavg()[0] as number) >= availableParallelism();
+  const isBusy = isMachineBusy();
   if (isBusy) console.error('other work occupies the processors, so the figures will be too low and uneven');
   const report: Report = { command: commandOf(options), machine: machine(), isBusy, versions: {}, samples: {} };
   const selected = installed(
@@ -76,6 +76,8 @@ function commandOf({ seconds, repeats, warmUpSeconds, profile }: CompareOptions)
   const profiled = profile === undefined ? '' : ' --profile DIR';
   return `npm run bench -- --peers --seconds ${seconds} --repeats ${repeats} --warm-up ${warmUpSeconds}${profiled}`;
 }
+
+export const isMachineBusy = (): boolean => (loadavg()[0] as number) >= availableParallelism();
 
 export function machine(): string {
   const hardware = `${availableParallelism()} cores (${cpus()[0]?.model}), ${Math.round(totalmem() / 2 ** 30)} GiB`;

@@ -76,6 +76,12 @@ export const callRows: readonly Row[] = [
   row('append-1', 'a transfer as an `append`', 'append', lua),
   row('query-64', '`query`, 64 in flight', 'query', many),
   row('query-1', '`query`', 'query'),
+  coldRow('new-set', '`set`', 'set', 'Redis'),
+  coldRow('new-get', 'first `get`', 'get', 'Redis'),
+  coldRow('new-lock', 'a lock', 'lock', 'Redlock'),
+];
+
+export const jobRows: readonly Row[] = [
   row('jobs-16', 'an empty job, `concurrency` 16', 'jobs', { ...bullmq, inFlight: 16, count: 2_000, target: 0.8 }),
   row('jobs-1', 'an empty job, `concurrency` 1', 'jobs', { ...bullmq, count: 300, target: 2 }),
   row('jobs-groups', 'an empty job in one of 100 groups, `concurrency` 16', 'jobs', {
@@ -93,7 +99,4 @@ export const callRows: readonly Row[] = [
   row('jobs-plan', '`plan`, 64 in flight', 'plan', { ...bullmq, ...many, count: 1_000 }),
   row('jobs-delay', '`plan` until the job runs', 'jobDelay', bullmq),
   row('schedule', '`trigger` until the schedule runs', 'trigger', bullmq),
-  coldRow('new-set', '`set`', 'set', 'Redis'),
-  coldRow('new-get', 'first `get`', 'get', 'Redis'),
-  coldRow('new-lock', 'a lock', 'lock', 'Redlock'),
 ];

@@ -1,6 +1,6 @@
 import { positive } from '../compare/compare-options.ts';
 import { storeRows } from '../stores/store-rows.ts';
-import { callRows } from './call-rows.ts';
+import { callRows, jobRows } from './call-rows.ts';
 import { operatorRows } from './operator-rows.ts';
 import { processRows } from './process-rows.ts';
 import type { Row } from './row.ts';
@@ -29,7 +29,7 @@ export const featureFlags = {
 
 type Values = Partial<Record<'only' | 'via' | 'tarballs' | 'against', string>> & { readonly scale: string };
 
-export const allRows: readonly Row[] = [...callRows, ...operatorRows, ...storeRows, ...processRows];
+export const allRows: readonly Row[] = [...callRows, ...jobRows, ...operatorRows, ...storeRows, ...processRows];
 
 /** Returns the known names that a flag lists. A name that is shortened at a hyphen stands for all names that begin with it. */
 function select<Name extends string>(flag: string, value: string | undefined, known: readonly Name[]): Name[] {
@@ -53,6 +53,8 @@ export function featureOptionsOf(values: Values, given: readonly string[]): Feat
   const write = given.includes('write');
   if (write && (values.only ?? values.via) !== undefined)
     throw new Error('--write needs all figures: leave out --only and --via');
+  const scale = positive('scale', values.scale);
+  if (write && scale < 1) throw new Error(`--scale is ${scale}, but --write needs the full inputs: pass 1 or more`);
   const names = select(
     'only',
     values.only,
@@ -61,7 +63,7 @@ export function featureOptionsOf(values: Values, given: readonly string[]): Feat
   return {
     rows: allRows.filter(({ name }) => names.includes(name)),
     vias: select('via', values.via, vias),
-    scale: positive('scale', values.scale),
+    scale,
     tarballs: values.tarballs,
     against: values.against,
     write,

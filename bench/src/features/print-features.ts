@@ -1,6 +1,5 @@
-import { join } from 'node:path';
 import { clone, workspace } from '../build.ts';
-import { machine } from '../compare/compare.ts';
+import { isMachineBusy, machine } from '../compare/compare.ts';
 import { installBuild } from '../other-build.ts';
 import { adviceFor, versionOf } from '../peers/servers.ts';
 import { Scope } from '../scope.ts';
@@ -14,6 +13,7 @@ import { writeFigures } from './write-figures.ts';
 export async function printFeatures(options: FeatureOptions): Promise<void> {
   const redis = versionOf('redis-server');
   if (redis === undefined) throw new Error(`--features needs redis-server: ${adviceFor('redis-server')}`);
+  const warning = isMachineBusy() ? '. **These figures are provisional: other work occupied the processors**' : '';
   await using installations = new Scope();
   await using scope = new Scope();
   const { tarballs, against, scale } = options;
@@ -37,8 +37,8 @@ export async function printFeatures(options: FeatureOptions): Promise<void> {
       failed.push(row.name);
     }
   }
-  const setting = `${machine()}, Redis ${redis}`;
+  const setting = `${machine()}, Redis ${redis}${warning}`;
   console.log(`${setting}\n\n${ratioTable(results)}`);
   if (failed.length > 0) throw new Error(`these rows have failed: ${failed.join(', ')}`);
-  if (options.write) writeFigures(join(clone, 'docs', 'performance.md'), setting, results);
+  if (options.write) writeFigures(clone, setting, results);
 }

@@ -48,7 +48,7 @@ const memoryGoalMb = 180;
 
 const memory: Row = {
   name: 'memory',
-  title: 'the peak memory of a host that rewrites 1.5 MB of keys',
+  title: 'the peak memory of a host that rewrites 1,000 keys of 1.5 kB for 13 s',
   vias: ['startReplica', 'startNode'],
   peer: 'the goal',
   target: 1,
@@ -57,9 +57,12 @@ const memory: Row = {
   async prepare({ via, isPeer, scope }) {
     if (isPeer) return async () => memoryGoalMb;
     const member = await startRemote(scope, 'busy', { storage: scope.newDirectory(), isReplica: via !== 'startNode' });
-    return (ms) => member.rewrite(1_000, 1_500, 30 * ms);
+    return (ms) => member.rewrite(1_000, 1_500, 100 * ms);
   },
 };
+
+/** Three processes compile their code at once, so a warm-up by time alone would be too short on few cores. */
+const warmingAppends = 50_000;
 
 function threeNodes(inFlight: number): Row {
   return {
@@ -67,8 +70,9 @@ function threeNodes(inFlight: number): Row {
     title: `\`append\` at the leader of three nodes, ${inFlight.toLocaleString('en')} in flight`,
     vias: ['startNode'],
     peer: 'the floor',
-    async prepare({ isPeer, scope }) {
+    async prepare({ isPeer, scope, sized }) {
       const system = await systems[isPeer ? 'floor' : 'json'].start(scope);
+      await (await system.roles()).leader?.run('append', { inFlight, operations: sized(warmingAppends) });
       return async (ms) => {
         const { leader } = await system.roles();
         return 1_000 / Number((await leader?.run('append', { inFlight, ms: 4 * ms }))?.perSecond);

@@ -1,15 +1,15 @@
 import { figure, table } from '../compare/report.ts';
 import type { Result } from './measure-row.ts';
 import type { Row } from './row.ts';
-import type { Via } from './stage.ts';
+import { vias as allVias, type Via } from './stage.ts';
 
 /** A second build counts as faster only beyond this factor, because repetitions differ. */
 const noise = 1.2;
 
-const ratioOf = ({ own, peer }: Result): number => own / peer;
-const rough = (ratio: number): string => ratio.toFixed(ratio < 1 ? 2 : 1);
+export const ratioOf = ({ own, peer }: Result): number => own / peer;
+export const rough = (ratio: number): string => ratio.toFixed(ratio < 1 ? 2 : 1);
 
-function amountOf({ unit }: Row, value: number): string {
+export function amountOf({ unit }: Row, value: number): string {
   if (unit !== undefined) return `${figure(value)} ${unit}`;
   return value < 1 ? `${figure(value * 1_000)} µs` : `${figure(value)} ms`;
 }
@@ -46,12 +46,12 @@ const headings: Readonly<Record<Via, string>> = {
   admin: 'admin route',
 };
 
-/** Returns a table with a line for each row, and a column for each of these interfaces. */
-export function manualTable(results: readonly Result[], vias: readonly Via[]): string {
-  const shown = results.filter(({ via }) => vias.includes(via));
-  const lines = [...new Map(shown.map(({ row, peer }) => [row, peer]))].map(([row, peer]) => {
+/** Returns a table with a line for each row, and a column for each interface that has a result. */
+export function manualTable(results: readonly Result[]): string {
+  const vias = allVias.filter((via) => results.some((each) => each.via === via));
+  const lines = [...new Map(results.map(({ row, peer }) => [row, peer]))].map(([row, peer]) => {
     const cells = vias.map((via) => {
-      const result = shown.find((each) => each.row === row && each.via === via);
+      const result = results.find((each) => each.row === row && each.via === via);
       return result === undefined ? '' : `${amountOf(row, result.own)} (${rough(ratioOf(result))})`;
     });
     return [row.title, `${row.peer}: ${amountOf(row, peer)}`, ...cells];

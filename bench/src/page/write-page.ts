@@ -5,6 +5,7 @@ import { cases } from '../compare/cases.ts';
 import { caseTable, type Report } from '../compare/report.ts';
 import { isMeasured, select } from '../compare/targets.ts';
 import { plotsOf } from './plots.ts';
+import { replaceParts } from './replace-parts.ts';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -23,19 +24,11 @@ export function writePage(file: string, root: string = repository): void {
     run: `- Command: \`${report.command}\`\n- Machine: ${report.machine}\n- Servers: ${versions.join(', ') || 'none'}${warning}`,
     cases: caseTable(Object.fromEntries(Object.entries(report.samples).filter(([name]) => isListed(name)))),
   };
-  const path = join(root, 'bench', 'README.md');
-  let page = readFileSync(path, 'utf8');
-  for (const [name, text] of Object.entries(parts)) {
-    const [begin, end] = [`<!-- bench: ${name} -->`, '<!-- bench: end -->'];
-    const part = new RegExp(`${begin}.*?${end}`, 's');
-    if (!part.test(page)) throw new Error(`${path} lacks the lines ${begin} and ${end}: add them`);
-    page = page.replace(part, () => `${begin}\n\n${text}\n\n${end}`);
-  }
   const plots = plotsOf(report);
+  replaceParts(join(root, 'bench', 'README.md'), parts);
   const folder = join(root, 'docs', 'performance');
   mkdirSync(folder, { recursive: true });
   for (const [name, svg] of Object.entries(plots)) writeFileSync(join(folder, name), svg);
-  writeFileSync(path, page);
 }
 
 function readReport(file: string): Report {
