@@ -95,7 +95,10 @@ export const formatMutants = [
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/member/local-map-store.ts',
-    [['H41 a map stores raw bytes beside an older member', 'return this.#time.allowsDates;', 'return true;']],
+    [
+      ['H41 a map stores raw bytes beside an older member', 'return this.#time.allowsDates;', 'return true;'],
+      ['H41 a new member takes unknown formats for old ones', '() => this.awaitBinary(signal)', 'async () => false'],
+    ],
     binaryValues,
   ),
   ...mutantsOf(

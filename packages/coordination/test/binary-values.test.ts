@@ -2,7 +2,7 @@
 // Method: members and clients on a virtual network. A client whose codec reads only JSON stands for a client of 0.10.
 import { type Codec, jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { mapUsers, startedCluster } from './client-cluster.ts';
+import { ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
 
 const bytesOf = (length: number): Uint8Array => new Uint8Array(length).map((_, at) => at * 7 + (at >>> 8));
 const isSame = (value: unknown, bytes: Uint8Array): boolean => Buffer.from(value as Uint8Array).equals(bytes);
@@ -70,4 +70,45 @@ test('H41: a client that reads only JSON gets binary values through each kind of
   for (const value of await clock.run(reads())) t.true(isSame(value, bytes));
   t.true(frames.length > 0 && !frames.some((frame) => frame.includes(Buffer.from(bytes))));
   await clock.run(Promise.resolve(watch.return?.()));
+});
+
+test('H41: a member stores a long value that was set before the other members started', async (t) => {
+  const cluster = new ClientCluster(7);
+  await cluster.start('a');
+  const { config } = cluster.node('a').maps;
+  const bytes = bytesOf(900_000);
+  const setting = Promise.allSettled([config.set('k', bytes)]);
+  await cluster.clock.pass(1_000);
+  for (const id of ['b', 'c']) await cluster.start(id);
+  t.like((await cluster.clock.run(setting))[0], { status: 'fulfilled', reason: undefined });
+  t.true(isSame((await cluster.clock.run(config.get('k')))?.value, bytes));
+});
+
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  test(`H41: a ${user} stores a long value while its restarted member lacks the formats of the others`, async (t) => {
+    const cluster = await startedCluster();
+    await cluster.clock.run(cluster.node('c').stop());
+    // The other follower's messages reach c late, and so does the declaration of its formats.
+    cluster.network.link('b', 'c').set({ delayMs: 800 });
+    await cluster.start('c');
+    const { config } = await mapsOf(cluster);
+    const setting = Promise.allSettled([config.set('k', bytesOf(900_000))]);
+    t.like((await cluster.clock.run(setting))[0], { status: 'fulfilled', reason: undefined });
+  });
+
+test('a state has a long value as a plain byte array, even if the codec decodes bytes to a Buffer', async (t) => {
+  // `JSON.stringify` calls `Buffer.toJSON` before the replacer, so this codec would write a `Buffer` as an object.
+  const replacer = (_: string, item: unknown): unknown =>
+    item instanceof Uint8Array ? { base64: Buffer.from(item).toString('base64') } : item;
+  const reviver = (_: string, item: { base64?: string } | null): unknown =>
+    item?.base64 === undefined ? item : Buffer.from(item.base64, 'base64');
+  const codec: Codec = {
+    encode: (value) => Buffer.from(JSON.stringify(value, replacer)),
+    decode: (bytes) => JSON.parse(Buffer.from(bytes).toString(), reviver),
+  };
+  const cluster = await startedCluster(7, { codec });
+  const node = cluster.node('c');
+  await cluster.clock.run(node.maps.config.set('k', 'x'.repeat(100_000)));
+  const frozen = node.read((state) => JSON.stringify(state.freeze(), replacer), { consistency: 'stale' });
+  t.false((await cluster.clock.run(frozen)).includes('"type":"Buffer"'));
 });

@@ -11,7 +11,11 @@ export function copyOfBytes(bytes: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytes);
 }
 
-/** Copies bytes that are a small part of their buffer, such as a frame or a log entry. Otherwise, keeping them would keep the whole buffer in memory. */
+/**
+ * Copies bytes that are a small part of their buffer, such as a frame or a log entry. Otherwise, keeping them would keep the whole buffer in memory.
+ * The result is never a `Buffer`, because a custom codec may encode that class differently.
+ */
 export function detached(bytes: Uint8Array): Uint8Array {
-  return bytes.buffer.byteLength <= 2 * bytes.length ? bytes : new Uint8Array(bytes);
+  const { buffer, byteOffset, length } = bytes;
+  return buffer.byteLength <= 2 * length ? new Uint8Array(buffer, byteOffset, length) : new Uint8Array(bytes);
 }

@@ -8,8 +8,23 @@ import { excessiveChanges } from './outcome-errors.ts';
 const remedy =
   'a value can be up to 1 MiB. Bytes count a third more while a member runs 0.10, or has formatVersionMax: 9';
 
-/** Returns the calls for a cluster that cannot store binary values yet. Throws an `InvalidError` if the longer text form exceeds a limit. */
-export function withTextValues(calls: readonly MapCall[]): readonly MapCall[] {
+/**
+ * Resolves to the calls for a cluster that is not known to store binary values. If their longer text form exceeds a limit, it rejects with an
+ * `InvalidError`, unless `awaitBinary` finds that the cluster stores such values after all. A member that has just started does not know that yet.
+ */
+export async function storableCalls(
+  calls: readonly MapCall[],
+  awaitBinary: () => Promise<boolean>,
+): Promise<readonly MapCall[]> {
+  try {
+    return withTextValues(calls);
+  } catch (error) {
+    if (await awaitBinary()) return calls;
+    throw error;
+  }
+}
+
+function withTextValues(calls: readonly MapCall[]): readonly MapCall[] {
   const converted = calls.map((call) => ({ ...call, operations: call.operations.map(withTextValue) }));
   const operations = converted.flatMap((call) => call.operations);
   const long = operations.find(({ value }) => value !== undefined && value.length > valueBytesMax);

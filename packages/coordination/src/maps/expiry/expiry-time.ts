@@ -3,7 +3,7 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
 import { currentState } from '../../state/combined/coordinated.ts';
-import { datesVersion, mapsVersion } from '../../state/entries/map-entry.ts';
+import { datesVersion, floorVersion, mapsVersion } from '../../state/entries/map-entry.ts';
 import { MajorityClock } from './majority-clock.ts';
 
 /** While keys with a time to live exist, a member polls the clocks at this interval, in milliseconds. */
@@ -32,6 +32,11 @@ export class ExpiryTime {
     if (this.#allowsDates || this.#format.readByAll >= datesVersion) return true;
     this.#allowsDates = currentState(this.#host)?.maps.format === datesVersion;
     return this.#allowsDates;
+  }
+
+  /** True if `allowsDates` may be false only because a member has not declared its formats yet. Each supported release reads the floor. */
+  get isUndecided(): boolean {
+    return !this.allowsDates && this.#format.readByAll < floorVersion;
   }
 
   get isUsed(): boolean {
