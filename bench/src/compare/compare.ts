@@ -52,7 +52,7 @@ export async function compare(options: CompareOptions): Promise<void> {
 }
 
 /** Returns the cases whose programs are installed, and adds the programs to `versions`. */
-export function installed(wanted: readonly Case[], versions: Report['versions']): readonly Case[] {
+function installed(wanted: readonly Case[], versions: Report['versions']): readonly Case[] {
   const needOf = ({ system }: Case) => systems[system].needs;
   for (const program of new Set(wanted.flatMap((each) => needOf(each) ?? []))) {
     const version = versionOf(program);

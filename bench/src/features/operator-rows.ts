@@ -67,7 +67,8 @@ function routeRow(name: string, title: string, keys: number, path: string, body?
           request(options, resolve).on('error', reject).end(text),
         );
         const answer = await buffer(response);
-        if (response.statusCode !== 200) throw new Error(`${path} has answered ${response.statusCode}: ${answer}`);
+        if (response.statusCode !== 200)
+          throw new Error(`${path} has answered ${response.statusCode}: ${answer.toString()}`);
       };
       return (ms) => timeOf({ call }, {}, { ms });
     },

@@ -155,7 +155,7 @@ export const workloads: Readonly<Record<WorkloadName, Workload>> = {
   watch(store, shape, ms) {
     const [key, value] = [prefix + newName(), sampleValue(shape)];
     return timeOfEffect(
-      (onEffect) => store.watch(key, onEffect),
+      (onEffect) => store.watch(key, () => void onEffect()),
       () => store.setWatched(key, value),
       ms,
     );

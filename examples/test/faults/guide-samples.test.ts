@@ -179,7 +179,11 @@ test('cron jobs: the crontab line of three servers runs its script once', async 
   const command = line.replace('\\%F', '%F -d 2030-01-01').replace('--data', '--timeout 1m --data');
   const run = (): Promise<string> => folder.shell(`${command.replace('./report.sh', 'echo ran')} || echo exit $?`);
   const outputs = await Promise.all([run(), run(), run()]);
-  t.deepEqual(outputs.map((output) => /^(ran|exit \d+)$/m.exec(output)?.[0]).sort(), ['exit 6', 'exit 6', 'ran']);
+  t.deepEqual(outputs.map((output) => /^(ran|exit \d+)$/m.exec(output)?.[0] ?? output).sort(), [
+    'exit 6',
+    'exit 6',
+    'ran',
+  ]);
   await pressCtrlC(t, app);
 });
 

@@ -20,7 +20,7 @@ for (const kind of ['members', 'clients'] as const) {
     await cluster.started(keys.length);
     t.true(cluster.seconds - startedAt < 1, 'no job waits for a poll');
     await cluster.clock.pass(70_000);
-    t.deepEqual(cluster.runs.map(({ key, data }) => data === dataOf(key, 300_000) && key).sort(), keys);
+    t.deepEqual(cluster.runs.map(({ key, data }) => (data === dataOf(key, 300_000) ? key : 'other data')).sort(), keys);
     t.deepEqual(await cluster.jobs(), []);
   });
 

@@ -32,7 +32,7 @@ export class JobSchemas {
         const reason = `the schema of the jobs of kind ${kind} ${problem}`;
         warn(reason, `${reason}: use a synchronous schema that accepts the stored jobs, and has constant defaults`);
       };
-      const parts = { clock, onProblem, decode: recipeCodec.decode };
+      const parts = { clock, onProblem, decode: (bytes: Uint8Array) => recipeCodec.decode(bytes) };
       this.#schemas.set(kind, schema === true ? undefined : new MapSchema(schema, parts));
     }
   }
