@@ -16,12 +16,8 @@ import { threadProgram } from './thread-program.ts';
 import { connectionDefaults, threadFlags } from './thread-settings.ts';
 import type { ThreadTask } from './thread-task.ts';
 
-const resourceLimits = {
-  /** By default, a thread reserves 512 MB of virtual memory for code, and the whole process aborts if that exceeds `ulimit -v`. */
-  codeRangeSizeMb: 64,
-  /** A busy thread fills the default of 48 MB. With half this value, so many buffers reach the old generation that no memory is saved. */
-  maxYoungGenerationSizeMb: 12,
-};
+/** Reserve only 64 MB of virtual memory for the thread's code. The default is 512 MB, and the whole process aborts if that exceeds `ulimit -v`. */
+const resourceLimits = { codeRangeSizeMb: 64 };
 /**
  * The virtual memory that must be free before a thread starts, in MB. The thread takes about 550 MB, including its heap, its file
  * I/O threads and their `malloc` arenas.
