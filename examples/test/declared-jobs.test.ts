@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava';
 import { type Client, connect, defineMember, type JobsOptions, startNode, startReplica } from 'paxakos';
 import { z } from 'zod';
 
-type Process = Pick<Client, 'schedules' | 'maps' | 'stop'>;
+type Process = Pick<Client, 'schedules' | 'maps'>;
 
 const jobs = { mail: z.object({ to: z.string(), language: z.string().default('en') }), ping: true } as const;
 const invalid = (message: RegExp) => ({ code: 'PAXAKOS_INVALID', message });
