@@ -31,8 +31,5 @@ test('health shows the status of a response with which a storage has failed', as
   const node = cluster.node('a');
   storage.append = () => Promise.reject(response);
   await clock.failure(node.locks.take('report'));
-  t.deepEqual((await clock.run(node.health())).problems, [
-    'this node has failed: { status: 402, … }',
-    'no majority of a (1 needed): no answer from a',
-  ]);
+  t.deepEqual((await clock.run(node.health())).problems, ['this node has failed: { status: 402, … }']);
 });
