@@ -21,11 +21,18 @@ export interface Result {
 }
 
 const turnMs = 130;
-/** The turns that count, and those before them that only warm up. A row with a target gets more of both. */
-const [turns, turnsWithTarget] = [
-  { warm: 1, counted: 3 },
-  { warm: 3, counted: 5 },
-];
+/** The turns that count. */
+const [turns, turnsWithTarget] = [3, 5];
+
+/** The engine optimises the code of a call only after thousands of calls. A slow call stops warming up at the time limit. */
+const warmUp = { operations: 10_000, msMax: 3_000 };
+
+/** Repeats turns until their code is warm. A figure is the time of one operation, so it tells how many a turn has made. */
+async function warm(turn: Turn, share: number): Promise<void> {
+  const until = performance.now() + warmUp.msMax * share;
+  for (let operations = 0; operations < warmUp.operations && performance.now() < until; )
+    operations += turnMs / (await turn(turnMs));
+}
 
 /** Measures a row. The peer, the interfaces and the builds take turns, so that a change in the machine's speed affects all alike. */
 export async function measureRow(
@@ -47,14 +54,12 @@ export async function measureRow(
     const ofVias: (readonly number[])[][] = vias.map(() => []);
     for (const [at, via] of vias.entries())
       for (const system of builds) ofVias[at]?.push(await enter(system, via, false));
-    const usual = row.target === undefined ? turns : turnsWithTarget;
-    const { warm, counted } = row.coldTurns === undefined ? usual : { warm: 0, counted: row.coldTurns };
-    const share = Math.min(scale, 1);
-    for (let round = -Math.floor(warm * share); round < counted * share; round += 1)
-      for (const { turn, figures } of contenders) {
-        const figure = await (turn as Turn)(turnMs * scale);
-        if (round >= 0) figures.push(figure);
-      }
+    const counted = row.coldTurns ?? (row.target === undefined ? turns : turnsWithTarget);
+    // The processes serve all rows, so a row without a target mostly finds its code warm.
+    const share = row.target === undefined ? 0.1 : 1;
+    if (row.coldTurns === undefined && scale >= 1) for (const { turn } of contenders) await warm(turn as Turn, share);
+    for (let round = 0; round < counted * Math.min(scale, 1); round += 1)
+      for (const { turn, figures } of contenders) figures.push(await (turn as Turn)(turnMs * scale));
     return vias.map((via, at) => {
       const [own, other] = (ofVias[at] ?? []).map(median);
       return { row, via, own: own as number, other, peer: median(ofPeer) };
