@@ -22,7 +22,6 @@ export { furtherMap, type MapInputs } from './maps/maps.ts';
 export { mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
 export { pluginMap, type RecipeData } from './maps/plugin-map.ts';
 export { deferredMap, operatedMap } from './maps/replicated-map.ts';
-export type { SchemaResult } from './maps/schemas/value-schema.ts';
 export { eachGroupIn } from './presence/group-listing.ts';
 export { recipesOf } from './recipe/define-recipe.ts';
 export type { ClientRecipe } from './recipe/index.ts';

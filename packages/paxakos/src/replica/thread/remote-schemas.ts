@@ -3,8 +3,7 @@
 // thread.
 
 import type { MessagePort } from 'node:worker_threads';
-import type { ValueSchema } from '@paxakos/coordination';
-import type { SchemaResult } from '@paxakos/coordination/internal';
+import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
 import { thrownText } from '@paxakos/core/internal';
 import { issuesText, validateWith } from '@paxakos/schemas/internal';
 
