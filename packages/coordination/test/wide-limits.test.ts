@@ -13,14 +13,13 @@ function setLimits(table: MapTable, limits: Partial<LimitsChange>): void {
   apply(table, encodeBatch([{ conditions: [], operations: [], step }]));
 }
 
-test('format 10 widens the maps and the stores that have the default limits, but not the quota of jobs', (t) => {
+test('format 10 widens the default of all maps, but neither the limit of one map nor the quota of jobs', (t) => {
   const table = new MapTable();
   setLimits(table, { map: 'sessions', keysMax: 16_384, bytesMax: 2 ** 24 });
-  setLimits(table, { map: 'carts', keysMax: 16_384 });
   t.like(table.usage, { keysMax: 65_536, maps: { sessions: { keysMax: 16_384 } } });
   apply(table, emptyBatchOf(10));
   for (const each of [table, new MapTable(table.freeze())]) {
-    const maps = { sessions: { keysMax: 262_144 }, carts: { keysMax: 16_384 } };
+    const maps = { sessions: { keysMax: 16_384 } };
     t.like(each.usage, { keysMax: 1_048_576, bytesMax: 2 ** 26, maps });
     t.like(each.limits, { jobs: { max: 262_144 }, library_map_keys: { max: 65_536 } });
   }
@@ -29,9 +28,8 @@ test('format 10 widens the maps and the stores that have the default limits, but
 test('a number of keys that the application has set stays, before and after format 10', (t) => {
   const before = new MapTable();
   setLimits(before, { keysMax: 100_000 });
-  setLimits(before, { map: 'sessions', keysMax: 16_384, bytesMax: 2 ** 24 });
   apply(before, emptyBatchOf(10));
-  t.like(before.usage, { keysMax: 100_000, maps: { sessions: { keysMax: 25_000 } } });
+  t.is(before.usage.keysMax, 100_000);
 
   const after = new MapTable();
   apply(after, emptyBatchOf(10));

@@ -339,10 +339,7 @@ export class MapTable {
     if (version >= jobsVersion) this.room.hasJobQuota = true;
     if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
     if (version >= kindsVersion) this.kinds ??= new JobKinds();
-    if (version >= wideLimitsVersion && !this.#hasDates) {
-      this.room.widen();
-      this.ownLimits.widen(this.room.usage);
-    }
+    if (version >= wideLimitsVersion && !this.#hasDates) this.room.widen();
     if (version >= datesVersion) this.#hasDates = true;
   }
 

@@ -9,10 +9,6 @@ const limitedMapsMax = 1_024;
 /** Stands for no limit, because neither a batch nor JSON has an infinity. */
 export const unlimited: number = Number.MAX_SAFE_INTEGER;
 
-/** The limits that a store gives its map below format 10, and the most keys that it gives it from then on. */
-const storeLimits: MapLimits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
-const storeKeysMax = 262_144;
-
 export type FrozenOwnLimit = readonly [map: string, keysMax: number, bytesMax: number];
 
 /**
@@ -43,13 +39,6 @@ export class OwnLimits {
     else if (former === undefined && this.#limits.size >= limitedMapsMax) return false;
     else this.#limits.set(map, { keysMax, bytesMax });
     return true;
-  }
-
-  /** Gives the maps of existing stores the limits of new ones, when the table enters format 10: a quarter of the keys of all maps. */
-  widen(all: MapLimits): void {
-    for (const [map, { keysMax, bytesMax }] of this.#limits)
-      if (keysMax === storeLimits.keysMax && bytesMax === storeLimits.bytesMax)
-        this.#limits.set(map, { keysMax: Math.min(storeKeysMax, Math.floor(all.keysMax / 4)), bytesMax });
   }
 
   /** Returns the number, from 1, of the first operation whose map would grow beyond a limit. */
