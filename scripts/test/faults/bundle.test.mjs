@@ -217,7 +217,13 @@ test('a registry: npm refuses an old plugin with a new core or paxakos, and a pl
     const cwd = mkdtempSync(join(workspace, 'project-'));
     writeFileSync(join(cwd, 'package.json'), '{}');
     const registry = [`--registry=${url}`, `--@paxakos:registry=${url}`, '--noproxy=127.0.0.1'];
-    const flags = [...registry, '--loglevel=notice', '--no-audit', '--no-update-notifier', `--cache=${join(workspace, 'cache')}`];
+    const flags = [
+      ...registry,
+      '--loglevel=notice',
+      '--no-audit',
+      '--no-update-notifier',
+      `--cache=${join(workspace, 'cache')}`,
+    ];
     const { output } = await run('npm', ['install', ...flags, holder, `@paxakos/cron@${plugin}`], { cwd });
     return /ERESOLVE|added 2 packages/.exec(output)?.[0] ?? output;
   };
