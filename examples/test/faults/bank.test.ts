@@ -26,9 +26,11 @@ function started(t: ExecutionContext, cwd: string, args: readonly string[]) {
     await exited;
     t.notRegex(output, /main thread|Error/);
   };
-  t.teardown(() => {
+  t.teardown(async () => {
     if (!t.passed) t.log(output);
     child.kill('SIGTERM');
+    // A stopping member writes a snapshot into the folder that the next teardown deletes.
+    await exited;
   });
   return {
     stop,

@@ -41,7 +41,7 @@ test('a schedule keeps the stack of its latest failure while later runs succeed'
   t.deepEqual(await stacks(), [true, ...Array(8).fill(false)]);
 });
 
-test('a stored stack is the same wherever the program is installed', (t) => {
+test('a stored stack is the same wherever the program is installed', async (t) => {
   const stackIn = (url: string, path: string): string | undefined => {
     const frames = [
       `at send (${path}src/mail.ts:3:9)`,
@@ -61,7 +61,10 @@ test('a stored stack is the same wherever the program is installed', (t) => {
   t.is(stackIn('file:///home/zo%C3%AB/my%20shop%20(2)/', '/home/zoë/my shop (2)/'), expected);
   t.is(stackIn('file:///C:/shop/', 'C:\\shop\\'), expected);
   t.is(stackIn('file:///100%25/', '/100%/'), expected);
-  t.notRegex(`${stackOf(new Error())}`, /[( ](file:)?\//);
+  // This stack has no frames of AVA, which may be installed outside the project.
+  const error = await new Promise((resolve) => setImmediate(() => resolve(new Error())));
+  t.regex(`${stackOf(error)}`, /^at .*\(job-errors\.test\.[jt]s:\d+:\d+\)$/m);
+  t.notRegex(`${stackOf(error)}`, /[( ](file:)?\//);
 });
 
 test('no error exceeds its size, and a long chain keeps its last cause', (t) => {
