@@ -261,7 +261,7 @@ export interface ClusterMap<Value = unknown, Input = Value> {
    */
   setLimits(limits: Partial<MapLimits>, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
   /**
-   * Limits this map, unless `setLimits` has set or removed a limit of it. It is meant for a library, such as a store.
+   * Limits this map, unless it already has a limit, or `setLimits` has removed one. It is meant for a library, such as a store.
    *
    * @example
    * ```ts
