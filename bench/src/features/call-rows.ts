@@ -3,16 +3,17 @@ import type { Row } from './row.ts';
 import { ownStage, peerStage } from './stage.ts';
 import type { Shape, WorkloadName } from './workloads.ts';
 
-type Details = Shape & Partial<Pick<Row, 'peer' | 'target'>>;
+type Details = Shape & Partial<Pick<Row, 'peer' | 'target' | 'warmUpMs'>>;
 
 function row(name: string, title: string, workload: WorkloadName, details: Details = {}): Row {
-  const { peer = 'Redis', target, ...shape } = details;
+  const { peer = 'Redis', target, warmUpMs, ...shape } = details;
   return {
     name,
     title,
     peer,
     vias: ['startReplica', 'startNode', 'connect'],
     ...(target !== undefined && { target }),
+    ...(warmUpMs !== undefined && { warmUpMs }),
     async prepare({ stage, via, sized, scope, isPeer }) {
       const hasLockFiles = isPeer && peer === 'proper-lockfile';
       const caller = await (hasLockFiles ? peerStage(scope, true) : stage).caller(via);
@@ -47,10 +48,10 @@ const json = { value: ['json', 200_000] } as const;
 const smallJson = { value: ['json', 2_000] } as const;
 const [redlock, lua, bullmq] = [{ peer: 'Redlock' }, { peer: 'Lua script' }, { peer: 'BullMQ' }];
 
-/** The calls of a program. A row with many calls in flight precedes that with a lone call, and warms its code up. */
+/** The calls of a program. The first row warms the way of each write up, which takes thousands of log entries. */
 export const callRows: readonly Row[] = [
+  row('set-1', '`set`', 'set', { target: 1.8, warmUpMs: 20_000 }),
   row('set-64', '`set`, 64 in flight', 'set', many),
-  row('set-1', '`set`', 'set', { target: 1.8 }),
   row('set-2kb', '`set` of 2 kB of JSON, 32 in flight', 'set', { ...smallJson, inFlight: 32, target: 2 }),
   row('set-json', '`set` of 200 kB of JSON', 'set', { ...json, target: 2 }),
   row('set-bytes', '`set` of 200 kB of bytes', 'set', { ...bytes, target: 2 }),

@@ -25,12 +25,15 @@ const turnMs = 130;
 const [turns, turnsWithTarget] = [3, 5];
 
 /** The engine optimises the code of a call only after thousands of calls. A slow call stops warming up at the time limit. */
-const warmUp = { operations: 10_000, msMax: 3_000 };
+const warmUpOperations = 10_000;
+
+/** The processes serve all rows, so a row without a target mostly finds its code warm. */
+const warmUpMsOf = ({ warmUpMs, target }: Row): number => warmUpMs ?? (target === undefined ? 300 : 3_000);
 
 /** Repeats turns until their code is warm. A figure is the time of one operation, so it tells how many a turn has made. */
-async function warm(turn: Turn, share: number): Promise<void> {
-  const until = performance.now() + warmUp.msMax * share;
-  for (let operations = 0; operations < warmUp.operations && performance.now() < until; )
+async function warm(turn: Turn, msMax: number): Promise<void> {
+  const until = performance.now() + msMax;
+  for (let operations = 0; operations < warmUpOperations && performance.now() < until; )
     operations += turnMs / (await turn(turnMs));
 }
 
@@ -55,9 +58,8 @@ export async function measureRow(
     for (const [at, via] of vias.entries())
       for (const system of builds) ofVias[at]?.push(await enter(system, via, false));
     const counted = row.coldTurns ?? (row.target === undefined ? turns : turnsWithTarget);
-    // The processes serve all rows, so a row without a target mostly finds its code warm.
-    const share = row.target === undefined ? 0.1 : 1;
-    if (row.coldTurns === undefined && scale >= 1) for (const { turn } of contenders) await warm(turn as Turn, share);
+    if (row.coldTurns === undefined && scale >= 1)
+      for (const { turn } of contenders) await warm(turn as Turn, warmUpMsOf(row));
     for (let round = 0; round < counted * Math.min(scale, 1); round += 1)
       for (const { turn, figures } of contenders) figures.push(await (turn as Turn)(turnMs * scale));
     return vias.map((via, at) => {

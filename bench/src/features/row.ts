@@ -28,5 +28,7 @@ export interface Row {
   readonly unit?: 'MB';
   /** If set, the row has this many turns, and none of them only warms up. */
   readonly coldTurns?: number;
+  /** The time limit of the warm-up, if the usual one is too short. */
+  readonly warmUpMs?: number;
   prepare(contender: Contender): Promise<Turn>;
 }
