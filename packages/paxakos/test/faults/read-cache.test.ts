@@ -1,6 +1,6 @@
 // Goal: a replica repeats a read without a message, and never returns an old value (H125). Method: this process reads, and other processes
 // host and write. While they work, its event loop is blocked, so only a synchronous check can notice what they have done.
-import { type ChildProcess, fork } from 'node:child_process';
+import { type ChildProcess, execFileSync, fork } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -91,6 +91,13 @@ class OtherProcess {
 
   signal(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
+  }
+
+  /** True once the kernel has closed all sockets of the process: the process is a zombie, and has no other thread. Needs no event loop. */
+  get hasEnded(): boolean {
+    const pid = `${this.#child.pid}`;
+    if (process.platform !== 'linux') return String(execFileSync('ps', ['-o', 'stat=', '-p', pid])).includes('Z');
+    return /^State:\s+Z.*^Threads:\s+1$/ms.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
   }
 }
 
@@ -265,20 +272,10 @@ test.serial('H125 read cache: no read is old after a kill, a stop, or the exchan
   third.set('k', 3);
   t.is(await readValue(reader, 'k'), 3);
 
-  // The log may have an entry that the host has never applied, and that a command shows without taking the directory.
+  // The log may have an entry that the host has never applied. A command on a read-only mount shows that entry, and cannot touch the claim.
   await cache(reader, ['k']);
   third.signal('SIGKILL');
-  second.run(
-    async (_, path) => {
-      const { connect } = process.getBuiltinModule('node:net');
-      const isRefused = () =>
-        new Promise((resolve) => {
-          const socket = connect(path, () => resolve(!socket.destroy())).on('error', () => resolve(true));
-        });
-      while (!(await isRefused()));
-    },
-    join(storage, 'holder.sock'),
-  );
+  blockUntil('the host has ended', () => third.hasEnded);
   t.is(await valueAtOnce(reader, 'k'), 'waits');
 
   second.host({ storage });
