@@ -7,6 +7,7 @@ const cache = `${coordination}/maps/cache/read-cache.ts`;
 const tracker = `${coordination}/maps/cache/key-tracker.ts`;
 const quick = ['paxakos', 'read-cache'];
 const real = ['paxakos', 'faults/read-cache'];
+const ofCommands = ['cli', 'faults/cached-reads'];
 const events = "['install', 'eject', 'outdated', 'failure']";
 
 export const cacheMutants = [
@@ -118,8 +119,19 @@ export const cacheMutants = [
         'a kill',
       ],
       ['H125 a hit does not check the claim', 'this.#drain() && this.#hasClaim()', 'this.#drain()', 'a kill'],
-      ['H125 any file with its name counts as the claim', 'ino === this.#claim?.ino && dev', 'dev', 'a kill'],
+      [
+        'H125 any file with its name counts as the claim',
+        'return ino === this.#claim?.ino',
+        'return true || ino',
+        'a kill',
+      ],
     ],
     real,
+  ),
+  ...mutantsOf(feed, [['H125 a hit ignores a touched claim', ' && ctimeMs === this.#claim.ctimeMs', '']], ofCommands),
+  ...mutantsOf(
+    'packages/cli/src/stopped/stopped-member.ts',
+    [['H125 a reading command does not touch the claim', 'await touchClaims(directory);', ';']],
+    ofCommands,
   ),
 ];

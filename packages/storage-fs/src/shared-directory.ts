@@ -16,7 +16,7 @@ export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { isTestRun } from './directory/test-run.ts';
 export { hasAddressRoom } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
-export { type ClaimIdentity, deleteClaims, localClaimOf } from './lock/claim-file.ts';
+export { type ClaimIdentity, deleteClaims, localClaimOf, touchClaims } from './lock/claim-file.ts';
 export { holderOf } from './lock/directory-lock.ts';
 export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './lock/life-socket.ts';
 export { exists as processExists } from './lock/liveness-of.ts';

@@ -2,10 +2,11 @@
 import type { Duplex } from 'node:stream';
 import { localAdmin } from '@paxakos/admin/internal/local';
 import { isPaxakosError } from '@paxakos/core';
-import { openStopped } from '@paxakos/storage-fs/internal';
+import { openStopped, touchClaims } from '@paxakos/storage-fs/internal';
 import { type DefinedMember, loadMember } from 'paxakos';
 import { startStandIn } from 'paxakos/internal/stand-in';
 import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
+import { isOfReplicas } from '../cluster/directory-socket.ts';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
@@ -95,7 +96,11 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
     loaded = { ...standIn, ...facts, hasModule: member !== undefined };
     if (standIn.node.clusterId === undefined) throw noCluster(directory);
-    if (purpose === 'read') return loaded;
+    if (purpose === 'read') {
+      // The log may have an entry that a dead host has never applied. Once this command shows that entry, no read cache may return the older value.
+      if (isOfReplicas(directory)) await touchClaims(directory);
+      return loaded;
+    }
     const refused = changeRefusal(loaded);
     if (refused !== undefined) throw refused;
     // On a copy, the stand-in lets the versions jump ahead, so say why. The directory still counts as a copy when its service starts.

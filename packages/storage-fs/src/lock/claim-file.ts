@@ -4,6 +4,7 @@ import {
   fstat,
   ftruncate,
   isFile,
+  lchown,
   link,
   lstat,
   open,
@@ -14,8 +15,8 @@ import {
   writeFile,
 } from '../files/file-calls.ts';
 import { shareFile } from '../files/share-file.ts';
-import { codeOf, isUnsupported } from '../storage-errors.ts';
-import { type Claimant, decodeClaimant, encodeClaimant } from './claimant.ts';
+import { codeOf, isUnsupported, unlessShortage } from '../storage-errors.ts';
+import { type Claimant, decodeClaimant, encodeClaimant, thisClaimant } from './claimant.ts';
 import { encodeRelease, fileIdOf } from './ended-holder.ts';
 
 /** A claim is a lock file named `claim-N`, which describes the process that holds the directory or tries to. */
@@ -162,6 +163,22 @@ export async function localClaimOf(directory: string, holderId: string): Promise
   // The directory may have been replaced meanwhile.
   if ((await readText(claim.path)) !== claim.text) return undefined;
   return { name: basename(claim.path), dev: Number(dev), ino: Number(ino) };
+}
+
+/**
+ * Renews the status change time (ctime) of each claim that its holder has not released, which makes the replicas of that holder drop their read caches
+ * (decision 52). Skips the claims in a copy, which has no such replicas, and those on a read-only mount.
+ */
+export async function touchClaims(directory: string): Promise<void> {
+  const { inode } = await thisClaimant(directory, '', false);
+  for (const { path, holder } of await claimsIn(directory))
+    if (holder?.isLocal === true && holder.inode === inode) await touch(path).catch(unlessShortage(undefined));
+}
+
+/** Gives a file the owner that it has, which changes only its ctime. On Linux, the id -1 does that, and every user may pass it. */
+async function touch(path: string): Promise<void> {
+  const uid = process.platform === 'linux' ? -1 : Number((await lstat(path)).uid);
+  await lchown(path, uid, -1);
 }
 
 /**

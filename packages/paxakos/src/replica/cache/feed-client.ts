@@ -66,8 +66,8 @@ class SocketFeed implements InvalidationFeed {
   onBytes: (bytes: Uint8Array) => void = () => {};
   readonly #buffer = Buffer.alloc(readBytes);
   readonly #socket: Socket;
-  /** The path and the inode of the host's lock file on the directory. It is set when the first message of the host (its greeting) arrives. */
-  #claim: (FeedGreeting['claim'] & { readonly path: string }) | undefined;
+  /** The host's lock file on the directory. It is set when the first message of the host (its greeting) arrives. */
+  #claim: (FeedGreeting['claim'] & { readonly path: string; readonly ctimeMs: number }) | undefined;
 
   /** Calls `onSettled` once the host has greeted, or the socket has closed. */
   constructor(directory: string, path: string, onSettled: () => void) {
@@ -115,13 +115,13 @@ class SocketFeed implements InvalidationFeed {
   }
 
   /**
-   * Returns true if the host's lock file still exists. An open socket does not prove that the host still holds the directory: for
-   * example, the directory of a paused host may have been replaced.
+   * Returns true if the host's lock file still exists, and no command has touched it. An open socket does not prove that the host still holds
+   * the directory: the directory of a paused host may have been replaced, and the kernel closes the sockets of a dead host one after another.
    */
   #hasClaim(): boolean {
     try {
-      const { dev, ino } = statSync(this.#claim?.path ?? '');
-      return ino === this.#claim?.ino && dev === this.#claim.dev;
+      const { dev, ino, ctimeMs } = statSync(this.#claim?.path ?? '');
+      return ino === this.#claim?.ino && dev === this.#claim.dev && ctimeMs === this.#claim.ctimeMs;
     } catch {
       return false;
     }
@@ -131,7 +131,8 @@ class SocketFeed implements InvalidationFeed {
     try {
       const { id, claim } = JSON.parse(text) as FeedGreeting;
       this.id = id;
-      this.#claim = { ...claim, path: join(directory, claim.name) };
+      const path = join(directory, claim.name);
+      this.#claim = { ...claim, path, ctimeMs: statSync(path).ctimeMs };
     } catch {
       this.close();
     }
