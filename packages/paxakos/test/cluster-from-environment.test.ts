@@ -109,7 +109,7 @@ test('clusterFromEnvironment: refuses a variable that a byte order mark hides, u
 test('clusterFromEnvironment: refuses a comment in a value, unless the whole value is in quotes', (t) => {
   for (const typed of ['shop # live', 'shop\t#live', '"shop" # live', ' # none'])
     t.throws(() => clusterFromEnvironment({ ...whole, PAXAKOS_CLUSTER: typed }), {
-      message: /^PAXAKOS_CLUSTER contains a comment/,
+      message: /^PAXAKOS_CLUSTER contains a comment.* two pairs/,
     });
   for (const [typed, cluster] of [
     ['"shop # live"', 'shop # live'],

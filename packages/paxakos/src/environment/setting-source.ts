@@ -28,7 +28,8 @@ const takesAnyText = ['--token', '--data'];
 function refuseComment(name: string, typed: string): void {
   const isQuoted = cleanSetting(typed) !== typed.trim();
   if (isQuoted || !/(^|\s)#(?!\d)/.test(typed)) return;
-  const remedy = 'move it to a line of its own. If the cluster already uses this whole value, put quotes around it';
+  const quoting = `put quotes around it: two pairs, as in '"a # b"', if Node.js, systemd or a shell removes one`;
+  const remedy = `move it to a line of its own. If the cluster already uses this whole value, ${quoting}`;
   throw new InvalidError(name, undefined, remedy, 'contains a comment, which begins with #');
 }
 
