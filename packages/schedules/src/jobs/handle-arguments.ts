@@ -29,13 +29,13 @@ export function checkedHandling(kind: string, handler: Handling['handler'], opti
     throw new InvalidError('handle.replaced', replaced, "pass one of 'abort', 'finish'");
   if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function')
     throw new InvalidError('handle.schema', schema, 'pass a schema that implements Standard Schema');
-  return {
-    ...checkedPolicy('handle', kind, options, { interrupted: 'retry', attemptsMax: 10 }),
+  // An object spread would give each kind its own hidden class, and V8 would discard the optimised code of the runs.
+  return Object.assign(checkedPolicy('handle', kind, options, { interrupted: 'retry', attemptsMax: 10 }), {
     concurrency: checkedInteger('handle.concurrency', concurrency, 1, concurrencyMax),
     replaced,
-    checkData: schema && ((data) => checkedData(schema, data)),
+    checkData: schema && ((data: unknown) => checkedData(schema, data)),
     handler,
-  };
+  });
 }
 
 async function checkedData(schema: ValueSchema, data: unknown): Promise<unknown> {

@@ -13,6 +13,7 @@ import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-rec
 import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
 import { JobCall } from '../runs/job-call.ts';
+import { withSignal } from '../runs/run-signal.ts';
 import { abortable, type Semaphore } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
@@ -265,30 +266,15 @@ export class JobAttempt {
       // `plan` has refused such a date, unless a handler of the application's state has called it.
       const refusal = refusalOfDate('plan.at', run.scheduledAt, run.startedAt);
       if (refusal !== undefined) throw new UnrecoverableError(refusal.message);
-      const call = (data: unknown): unknown =>
-        handling.handler({
-          kind,
-          key,
-          ...(group !== undefined && { group }),
-          data,
-          scheduledAt,
-          attempt,
-          token,
-          check,
-          get signal() {
-            return given.signal;
-          },
-        });
+      const call = (data: unknown): unknown => {
+        const fields = { kind, key, ...(group !== undefined && { group }), data, scheduledAt, attempt, token, check };
+        return handling.handler(withSignal(fields, () => given.signal));
+      };
       // After the asynchronous validation, ask the slicer again, because other handlers may have used up the time slice meanwhile.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
-    return new JobCall(
-      this.#parts,
-      Object.assign(Object.create(handling) as Handling, { key, job, run: own, trace: this.#record.trace }),
-      run,
-      lock,
-      ending,
-    );
+    const task = Object.assign({ key, job, run: own, trace: this.#record.trace }, handling);
+    return new JobCall(this.#parts, task, run, lock, ending);
   }
 
   /** Deletes the job after its handler has succeeded, even if the run was given up before that. A newer job with the same key stays. */

@@ -151,7 +151,7 @@ export class JobView {
     // If due jobs are left over, the worker asks again at once.
     const nextAt = offers.length < response.offers.length ? request.now : response.nextAt;
     const changed = this.#changesOf(request);
-    return { ...response, nextAt, changed, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
+    return { offers, isShared: response.isShared, nextAt, changed, sharesLocks: true, isNearLimit: this.#isNearLimit };
   }
 
   /** Returns true if something has happened that concerns the running jobs of a worker. `known` has its request, and a part of the last answer. */
@@ -357,6 +357,6 @@ export class JobView {
     const stored = { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
     const size =
       job.position?.part === 'holder' ? (this.#queues.get(kind)?.groups.get(job.position.group)?.size ?? 0) : 0;
-    return size > 1 ? { ...stored, blocked: size - 1 } : stored;
+    return size > 1 ? Object.assign(stored, { blocked: size - 1 }) : stored;
   }
 }

@@ -12,7 +12,7 @@ import type { ScheduledRun } from '../schedules-api.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
-import { RunSignal } from './run-signal.ts';
+import { RunSignal, withSignal } from './run-signal.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -138,17 +138,8 @@ export class JobCall {
     const { token, attempt, isTriggered } = this.#run;
     const scheduledAt = new Date(this.#run.scheduledAt);
     const signal = this.#signal;
-    const given: ScheduledRun = {
-      name,
-      scheduledAt,
-      attempt,
-      isTriggered,
-      token,
-      check: this.#check,
-      get signal() {
-        return signal.take();
-      },
-    };
+    const fields = { name, scheduledAt, attempt, isTriggered, token, check: this.#check };
+    const given: ScheduledRun = withSignal(fields, () => signal.take());
     try {
       await runPlannedJob(this.#lock, run, () => job(given));
     } finally {
