@@ -91,7 +91,7 @@ const rootModulesOf = (each) => [
 ];
 
 const declaredBy = oncePerPackage(declarationsOf);
-const mergedOf = oncePerPackage((each) => mergedModules(each.folder, rootModulesOf(each)));
+const mergedOf = oncePerPackage((each) => mergedModules(each, rootModulesOf(each)));
 
 /** Replaces the modules in a copy of a package by those that its tarball has. */
 export async function mergeInto(each, home) {
@@ -112,7 +112,7 @@ function writeLocated(path, content, locate, mode) {
 
 /** Copies the files of a package to `home`. */
 async function copyPackage(each, home, locate, replaced) {
-  const merge = () => (replaced ? mergedModules(each.folder, rootModulesOf(each), replaced) : mergedOf(each));
+  const merge = () => (replaced ? mergedModules(each, rootModulesOf(each), replaced) : mergedOf(each));
   const merged = isMovable(each) ? await merge() : undefined;
   const copy = (file, content, mode) => writeLocated(join(home, file), content, locate, mode);
   for (const [file, text] of [...(merged ?? []), ...declaredBy(each)]) copy(file, text);

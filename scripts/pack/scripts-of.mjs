@@ -41,14 +41,25 @@ const replacing = (texts) =>
     load: { filter: { id: new RegExp(`/${path}$`) }, handler: () => text },
   }));
 
+/**
+ * The packages whose entry points share a single script, because Node.js spends about a millisecond on each script, on each thread. A start
+ * needs nearly all their code. Do not list a package that loads a part lazily, or of which only some entry points import Node.js modules.
+ */
+const loadedWhole = new Set(
+  ['core', 'errors', 'leaser', 'link', 'logging', 'requests', 'schemas', 'storage-fs'].map(
+    (name) => `@paxakos/${name}`,
+  ),
+);
+
 /** Merges the modules of a package, because each file takes up a whole block of the disk. `replaced` has other texts for some paths. */
-export const mergedModules = (folder, files, replaced = {}) =>
+export const mergedModules = ({ folder, manifest }, files, replaced = {}) =>
   generate(
     { ...ownModules(folder, files), plugins: replacing(replaced) },
     {
       format: 'esm',
       chunkFileNames: posix.join('dist', 'shared-[name].js'),
       minifyInternalExports: false,
+      ...(loadedWhole.has(manifest.name) && { codeSplitting: { groups: [{ name: 'code', test: /./ }] } }),
     },
   );
 
