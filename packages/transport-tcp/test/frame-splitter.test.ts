@@ -13,7 +13,7 @@ test('FrameSplitter: returns the frames of a queue in order, however the bytes a
     for (const frame of frames) queue.add(frame, Number.POSITIVE_INFINITY);
     let stream = Buffer.concat(queue.takeEncoded());
     const seen: Uint8Array[] = [];
-    const splitter = new FrameSplitter(70_000, (frame) => seen.push(frame));
+    const splitter = new FrameSplitter(70_000, (frame) => seen.push(frame.slice()));
     for (const step of [...steps, stream.length]) {
       splitter.add(stream.subarray(0, step));
       stream = stream.subarray(step);
@@ -26,4 +26,17 @@ test('FrameSplitter: returns the frames of a queue in order, however the bytes a
 
 test('FrameSplitter: refuses a frame that is too long before its bytes arrive', (t) => {
   t.false(new FrameSplitter(1_024, () => {}).add(Uint8Array.of(0, 0, 4, 1)));
+});
+
+test('FrameSplitter: keeps the long frames of two connections apart, although it reuses their memory', (t) => {
+  const seen: Buffer[] = [];
+  const splitters = [0, 1].map(() => new FrameSplitter(70_000, (frame) => seen.push(Buffer.from(frame))));
+  for (const length of [70_000, 20_000, 30_000]) {
+    const frames = splitters.map((_, at) => Buffer.alloc(length, `${at}-${length}`));
+    const head = Buffer.alloc(4);
+    head.writeUInt32BE(length);
+    for (const [at, frame] of frames.entries()) splitters[at]?.add(Buffer.concat([head, frame.subarray(0, 100)]));
+    for (const [at, frame] of frames.entries()) splitters[at]?.add(frame.subarray(100));
+    t.deepEqual(seen.splice(0), frames);
+  }
 });
