@@ -30,42 +30,52 @@ export interface ChangeObserver {
   onEntryEnd(): void;
 }
 
+/** `id` is the result of `idOf` for the key. `isLast` is true if that key has had no later change. */
+type DropListener = (change: MapChange, id: string, isLast: boolean) => void;
+
 /** The latest changes of a table, in the order of their versions. */
 export class ChangeHistory {
   /** The changes before the index `#first` are dropped. They are removed from the array in bulk, because each `shift` would move all others. */
   readonly #changes: (MapChange | undefined)[];
+  /** The result of `idOf` for each change. A string keeps its hash, so a look-up with the same string is much faster than with an equal one. */
+  readonly #ids: string[];
   #first = 0;
   /** The version of the last change of each key in the history. */
   readonly #lastVersions: Map<string, number>;
-  readonly #onDrop: (change: MapChange, isLast: boolean) => void;
+  readonly #onDrop: DropListener;
   #bytes: number;
   /** The history contains exactly the changes after this version. */
   base: number;
 
-  /** `onDrop` is called with each change that drops out of the history. Its `isLast` is true if that key has had no later change. */
-  constructor(changes: readonly MapChange[], base: number, onDrop: (change: MapChange, isLast: boolean) => void) {
+  /** `onDrop` is called with each change that drops out of the history. */
+  constructor(changes: readonly MapChange[], base: number, onDrop: DropListener) {
     this.#changes = [...changes];
-    this.#lastVersions = new Map(changes.map((change) => [idOf(change), change.version]));
+    this.#ids = changes.map(idOf);
+    this.#lastVersions = new Map(changes.map((change, at) => [this.#ids[at] as string, change.version]));
     this.#bytes = changes.reduce((sum, change) => sum + bytesOf(change), 0);
     this.#onDrop = onDrop;
     this.base = base;
   }
 
   /** Adds a change. Drops the oldest ones if the history is too long. */
-  add(change: MapChange): void {
+  add(change: MapChange, id: string): void {
     this.#changes.push(change);
-    this.#lastVersions.set(idOf(change), change.version);
+    this.#ids.push(id);
+    this.#lastVersions.set(id, change.version);
     this.#bytes += bytesOf(change);
     while (this.#changes.length - this.#first > changesMax || this.#bytes > changeBytesMax) {
       const oldest = this.#changes[this.#first] as MapChange;
+      const oldestId = this.#ids[this.#first] as string;
       this.#changes[this.#first++] = undefined;
       this.#bytes -= bytesOf(oldest);
       this.base = oldest.version;
-      const id = idOf(oldest);
-      this.#onDrop(oldest, this.#lastVersions.get(id) === oldest.version && this.#lastVersions.delete(id));
+      const isLast = this.#lastVersions.get(oldestId) === oldest.version;
+      if (isLast) this.#lastVersions.delete(oldestId);
+      this.#onDrop(oldest, oldestId, isLast);
     }
     if (this.#first < changesMax) return;
     this.#changes.splice(0, this.#first);
+    this.#ids.splice(0, this.#first);
     this.#first = 0;
   }
 

@@ -27,27 +27,23 @@ export class ForgottenKeys {
 
   constructor({ floor, keys }: FrozenForgotten) {
     this.floor = floor;
-    for (const [map, key, version] of keys) this.add({ map, key, version });
+    for (const [map, key, version] of keys) this.add({ map, key, version }, idOf({ map, key }));
   }
 
-  add({ map, key, version }: ForgottenChange): void {
-    const id = idOf({ map, key });
-    this.#delete(id);
+  /** `id` is the result of `idOf` for the key. */
+  add({ map, key, version }: ForgottenChange, id: string): void {
+    this.delete(id);
     this.#changes.set(id, { map, key, version });
     this.#text += id.length;
     if (this.#changes.size <= keysMax && this.#text <= textMax) return;
     for (const [oldest, change] of this.#changes) {
       if (this.#changes.size <= (keysMax * 7) / 8 && this.#text <= (textMax * 7) / 8) return;
-      this.#delete(oldest);
+      this.delete(oldest);
       this.floor = Math.max(this.floor, change.version);
     }
   }
 
-  delete(address: KeyAddress): void {
-    this.#delete(idOf(address));
-  }
-
-  #delete(id: string): void {
+  delete(id: string): void {
     if (this.#changes.delete(id)) this.#text -= id.length;
   }
 

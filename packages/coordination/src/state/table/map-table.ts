@@ -7,7 +7,7 @@ import type { LimitUse } from '@paxakos/link';
 import { bytesOf, ChangeHistory, type ChangeObserver, entryChangesMax, excessOf } from '../entries/change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from '../entries/counter-bytes.ts';
 import { isAddress, isTransaction } from '../entries/is-transaction.ts';
-import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
+import { idOf, isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
 import { spanOf } from '../entries/key-span.ts';
 import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes, timeOfBatch } from '../entries/map-batch.ts';
 import {
@@ -111,7 +111,7 @@ export class MapTable {
     this.#hasDates = frozen.format === datesVersion;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
-    this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
+    this.#history = new ChangeHistory(history, base, (change, id, isLast) => this.#onDrop(change, id, isLast));
     this.ownLimits = new OwnLimits((map) => this.#maps.get(map), frozen.ownLimits);
     this.lifetimes = new KeyLifetimes(elapsedMs, frozen.epochMs);
     this.room = new MapQuotas(frozen.limits, frozen.format >= jobsVersion);
@@ -458,8 +458,11 @@ export class MapTable {
   #deletePrefix({ map, key: prefix, upTo, cursor }: PrefixDeletion): CallOutcome {
     const keys: string[] = [];
     const range = { map, prefix, after: '', ...cursor, limit: Number.POSITIVE_INFINITY };
-    for (const { key, version } of this.range(range))
-      if ((upTo === 0 || version <= upTo) && keys.push(key) === entryChangesMax) break;
+    // `this.range` would copy each value.
+    for (const [page, position] of this.#maps.get(map)?.positions(spanOf(range), range.reverse) ?? []) {
+      if (upTo === 0 || page.recordAt(position).version <= upTo) keys.push(page.keyAt(position));
+      if (keys.length === entryChangesMax) break;
+    }
     for (const key of keys) this.#change({ map, key });
     const lastKey = cursor && keys.at(-1);
     return { type: 'committed', version: this.#version, count: keys.length, ...(lastKey && { lastKey }) };
@@ -536,20 +539,22 @@ export class MapTable {
     // A map whose only key is replaced moves to the end of the frozen table, as it does in older releases.
     if (former !== undefined && size === 1) this.#maps.delete(map);
     if (items.size === 1) this.#maps.set(map, items);
+    const id = idOf(operation);
     if (former !== undefined && former.version <= this.#history.base)
-      this.#forgotten?.add({ map, key, version: former.version });
+      this.#forgotten?.add({ map, key, version: former.version }, id);
     this.#history.add(
       value === undefined
         ? { map, key, version }
         : lifetime === undefined
           ? { map, key, version, value }
           : { map, key, version, value, ttlMs: lifetime.ttlMs },
+      id,
     );
   }
 
-  #onDrop(change: MapChange, isLast: boolean): void {
-    if (isLast && change.value !== undefined) this.#forgotten?.delete(change);
-    else this.#forgotten?.add(change);
+  #onDrop(change: MapChange, id: string, isLast: boolean): void {
+    if (isLast && change.value !== undefined) this.#forgotten?.delete(id);
+    else this.#forgotten?.add(change, id);
   }
 
   #recordOf({ map, key }: KeyAddress): KeyRecord | undefined {
