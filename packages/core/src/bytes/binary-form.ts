@@ -24,17 +24,35 @@ export function checkedForeign(bytes: Uint8Array): Uint8Array {
   throw new InvalidError('codec.encode()', undefined, remedy, 'begins with the 8 bytes that mark a format of paxakos');
 }
 
-export function joinBlocks(blocks: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(blocks.reduce((sum, block) => sum + lengthBytes + block.length, magic.length));
-  const view = new DataView(bytes.buffer);
-  bytes.set(magic);
-  let at = magic.length;
-  for (const block of blocks) {
-    view.setUint32(at, block.length, true);
-    bytes.set(block, at + lengthBytes);
-    at += lengthBytes + block.length;
+/** A binary form that is not written yet, so that its blocks can be copied directly to their destination. */
+export class BinaryBlocks {
+  /** The length of the binary form, in bytes. */
+  readonly length: number;
+  readonly #blocks: readonly Uint8Array[];
+
+  constructor(blocks: readonly Uint8Array[]) {
+    this.length = blocks.reduce((sum, block) => sum + lengthBytes + block.length, magic.length);
+    this.#blocks = blocks;
   }
-  return bytes;
+
+  /** Writes the binary form at `from`, and returns the offset after it. */
+  put(bytes: Uint8Array, from: number): number {
+    const view = new DataView(bytes.buffer, bytes.byteOffset);
+    bytes.set(magic, from);
+    let at = from + magic.length;
+    for (const block of this.#blocks) {
+      view.setUint32(at, block.length, true);
+      bytes.set(block, at + lengthBytes);
+      at += lengthBytes + block.length;
+    }
+    return at;
+  }
+
+  joined(): Uint8Array {
+    const bytes = new Uint8Array(this.length);
+    this.put(bytes, 0);
+    return bytes;
+  }
 }
 
 /** Reads the blocks of a binary form in order. Its methods throw an `InvalidError` if the form is malformed. */

@@ -4,6 +4,9 @@ import { encodeUtf8, putUtf8 } from './utf8.ts';
 /** A buffer larger than this is released after use, so that a single large message does not occupy memory forever. */
 const keptBytesMax = 1 << 20;
 
+/** A buffer grows by this many bytes more than it must, so that a short field after a large block does not double it. */
+const slackBytes = 64;
+
 /** The longest name of a cluster, in bytes. */
 export const clusterBytesMax = 255;
 
@@ -183,7 +186,7 @@ export class ByteWriter {
     const at = this.#length;
     const needed = at + count;
     if (needed > this.#bytes.length) {
-      const grown = new Uint8Array(Math.max(needed, 2 * this.#bytes.length));
+      const grown = new Uint8Array(Math.max(needed + slackBytes, 2 * this.#bytes.length));
       grown.set(this.#bytes.subarray(0, at));
       this.#bytes = grown;
     }

@@ -9,7 +9,15 @@ import type { Entry } from '../contracts/message.ts';
 import { noteBinaryUse } from '../internal/format-exchange.ts';
 import { type BinaryGate, escaped, serialized, textOnly } from '../values/encode-json.ts';
 import { jsonCodec } from '../values/json-codec.ts';
-import { applicationEntry, entryIdBytesMax, entryTypeBytesMax, payloadOf, ticketBytesOf, typeOf } from './entry.ts';
+import {
+  applicationEntry,
+  entryIdBytesMax,
+  entryTypeBytesMax,
+  type Part,
+  payloadOf,
+  ticketBytesOf,
+  typeOf,
+} from './entry.ts';
 
 /**
  * Converts the application's entries to the form in which they are sent and stored, and back. The id and the type go into the header, where
@@ -32,12 +40,12 @@ export class EntryCodec {
     this.#entryBytesMax = entryBytesMax;
   }
 
-  #payloadOf(value: AnyLogEntry): Uint8Array | string {
+  #payloadOf(value: AnyLogEntry): Part {
     const { id: _, ...rest } = checked(value);
     try {
       if (this.application === jsonCodec && exceedsAsJson(rest, this.#entryBytesMax))
         throw this.#tooLarge('has too many bytes');
-      // The default codec's JSON text is written directly into the entry, without an intermediate byte array.
+      // The default codec's output is written directly into the entry, without an intermediate byte array.
       return this.application === jsonCodec
         ? serialized(escaped(rest, []), this.allowsBinary)
         : checkedBytes(this.application.encode(rest));
@@ -48,7 +56,7 @@ export class EntryCodec {
   }
 
   /** Throws an `InvalidError` if the entry is invalid or too large. Codec errors propagate. Pass `payload` if it is known already. */
-  encode(value: AnyLogEntry, ticket?: SessionTicket, payload: Uint8Array | string = this.#payloadOf(value)): Entry {
+  encode(value: AnyLogEntry, ticket?: SessionTicket, payload: Part = this.#payloadOf(value)): Entry {
     const { id, type } = checked(value);
     if (!isText(id, entryIdBytesMax)) {
       const remedy = `pass a string of 1 to ${entryIdBytesMax} bytes that no other entry has, such as crypto.randomUUID()`;

@@ -1,4 +1,4 @@
-import { binaryVersion, isBinaryForm } from '../bytes/binary-form.ts';
+import { BinaryBlocks, binaryVersion, isBinaryForm } from '../bytes/binary-form.ts';
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { writeTicket } from '../bytes/ticket.ts';
@@ -35,8 +35,8 @@ let slab = memoryOf(0);
 let slabUsed = 0;
 const ticketWriter: ByteWriter = new ByteWriter();
 
-/** Bytes, or a string that stands for its bytes in UTF-8. */
-type Part = Uint8Array | string;
+/** Bytes, a string that stands for its bytes in UTF-8, or the blocks of a binary form. */
+export type Part = Uint8Array | string | BinaryBlocks;
 
 const bytesMaxOf = (part: Part): number => (typeof part === 'string' ? 3 * part.length : part.length);
 
@@ -70,7 +70,8 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
 }
 
 function versionOf(kind: EntryKind, payload: Part, ticket: SessionTicket | undefined): number {
-  if (kind === 'application' && typeof payload !== 'string' && isBinaryForm(payload)) return binaryVersion;
+  const isBinary = payload instanceof BinaryBlocks || (typeof payload !== 'string' && isBinaryForm(payload));
+  if (kind === 'application' && isBinary) return binaryVersion;
   return ticket?.follows === undefined ? 1 : followsVersion;
 }
 
@@ -87,6 +88,7 @@ export function withTicket(entry: Entry, ticket: SessionTicket): Entry {
 /** Writes a part at `at`, and returns the offset after it. */
 function put(part: Part, bytes: Uint8Array, at: number): number {
   if (typeof part === 'string') return putUtf8(part, bytes, at);
+  if (part instanceof BinaryBlocks) return part.put(bytes, at);
   bytes.set(part, at);
   return at + part.length;
 }

@@ -1,5 +1,5 @@
 import { fromBase64, toBase64 } from '../bytes/base64.ts';
-import { BlockReader, isBinaryForm, joinBlocks, withBase64 } from '../bytes/binary-form.ts';
+import { BinaryBlocks, BlockReader, isBinaryForm, withBase64 } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 import { InvalidError } from '../contracts/index.ts';
@@ -69,18 +69,18 @@ export function encodeJson(value: unknown, path: Path = [], isState = false): Ui
 /** Encodes a value that has already passed through `escaped`. */
 export function stringified(plain: unknown, allowsBinary: BinaryGate = textOnly): Uint8Array {
   const form = serialized(plain, allowsBinary);
-  return typeof form === 'string' ? encodeUtf8(form) : form;
+  return typeof form === 'string' ? encodeUtf8(form) : form.joined();
 }
 
-/** Like `stringified`, but returns the text form as a string. */
-export function serialized(plain: unknown, allowsBinary: BinaryGate): Uint8Array | string {
+/** Like `stringified`, but returns the text form as a string, and the binary form as views of the value's byte arrays. */
+export function serialized(plain: unknown, allowsBinary: BinaryGate): BinaryBlocks | string {
   // A getter in the value may call this function again, or throw. So each call uses and removes only its own items of `omitted`.
   const first = omitted.length;
   try {
     const text = JSON.stringify(plain);
     const signed = text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text;
     if (omitted.length === first) return signed;
-    if (allowsBinary()) return joinBlocks([encodeUtf8(signed), ...omitted.slice(first)]);
+    if (allowsBinary()) return new BinaryBlocks([encodeUtf8(signed), ...omitted.slice(first)]);
     let next = first;
     return withBase64(signed, () => omitted[next++] as Uint8Array);
   } finally {

@@ -1,5 +1,5 @@
 import { toBase64 } from '../bytes/base64.ts';
-import { joinBlocks } from '../bytes/binary-form.ts';
+import { BinaryBlocks } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import { encodeUtf8 } from '../bytes/utf8.ts';
 import { isMarkedBinary } from '../contracts/binary-mark.ts';
@@ -95,7 +95,7 @@ function* stepsOf(value: unknown, path: Path): Generator<Step | LongArray | Uint
 
 function* chunkPartsOf(bytes: Uint8Array): Generator<Uint8Array> {
   // The step is in the binary form, so that each snapshot which needs version 10 has a part with the mark of that form.
-  yield joinBlocks([stringified(['bytes', bytes.length])]);
+  yield new BinaryBlocks([stringified(['bytes', bytes.length])]).joined();
   for (let at = 0; at < bytes.length; at += chunkBytes)
     yield encodeBinaryPart([['', bytes.subarray(at, at + chunkBytes)]]);
   yield stringified(['end']);

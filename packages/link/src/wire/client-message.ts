@@ -192,9 +192,17 @@ function idsIn(message: ProbeMessage | TallyMessage | ReceiptMessage): readonly 
   return message.type === 'probe' ? message.open : message.withdrawn;
 }
 
-/** Pass `readsBinary` only if both sides read the binary form of the default codec. Otherwise, an entry in that form is converted. */
-export function encodeClientMessage(message: ClientMessage, readsBinary = false, isLocal = false): Uint8Array {
-  const writer = new ByteWriter();
+/**
+ * Pass `readsBinary` only if both sides read the binary form of the default codec. Otherwise, an entry in that form is converted. The result is a
+ * view of the memory of `writer`.
+ */
+export function encodeClientMessage(
+  message: ClientMessage,
+  readsBinary = false,
+  isLocal = false,
+  writer: ByteWriter = new ByteWriter(),
+): Uint8Array {
+  writer.reset();
   const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
   writer.u8(versionOf(message) ?? laterVersions[type] ?? 1);

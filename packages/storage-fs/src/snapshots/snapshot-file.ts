@@ -57,9 +57,11 @@ export async function writeSnapshot(
  * written the whole snapshot.
  */
 async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uint8Array>): Promise<number> {
-  let block = new Uint8Array(snapshotBlockBytes);
+  let block: Uint8Array = new Uint8Array(snapshotBlockBytes);
   let filled = 4;
   let full: Uint8Array[] = [];
+  /** The blocks that have been written are used again, because much garbage outside the heap causes full collections. */
+  const spare: Uint8Array[] = [];
   let index = 0;
   const end = (): void => {
     const whole = block.subarray(0, filled);
@@ -71,6 +73,7 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
   let writing: Promise<void> | undefined;
   const write = async (blocks: readonly Uint8Array[], upTo: number): Promise<void> => {
     await writeAll(file, blocks, snapshotHeaderBytes + (upTo - blocks.length) * snapshotBlockBytes);
+    spare.push(...blocks);
     if (upTo >= synced + blocksPerSync) await file.sync().then(() => (synced = upTo));
     writing = undefined;
   };
@@ -91,7 +94,7 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
         at += part.length;
         if (filled < snapshotBlockBytes) break;
         end();
-        block = new Uint8Array(snapshotBlockBytes);
+        block = spare.pop() ?? new Uint8Array(snapshotBlockBytes);
         filled = 4;
         if (full.length >= (writing === undefined ? blocksAtOnce : blocksPerSync)) await flush();
       }
