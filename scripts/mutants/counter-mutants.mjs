@@ -67,7 +67,7 @@ const ofRanges = [
   [
     'packages/coordination/src/state/table/map-table.ts',
     'P11 a range deletion removes a key that a later call has set',
-    '(upTo === 0 || version <= upTo) && ',
+    'if (upTo === 0 || page.recordAt(position).version <= upTo) ',
     '',
   ],
   [

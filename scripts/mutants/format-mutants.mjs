@@ -62,13 +62,7 @@ export const formatMutants = [
   ),
   ...mutantsOf(
     `${src}/entry.ts`,
-    [
-      [
-        'H41 an entry with raw bytes has version 1',
-        'isBinaryForm(payload)) return binaryVersion',
-        'isBinaryForm(payload)) return 1',
-      ],
-    ],
+    [['H41 an entry with raw bytes has version 1', 'isBinary) return binaryVersion', 'isBinary) return 1']],
     binaryForm,
   ),
   ...mutantsOf(
