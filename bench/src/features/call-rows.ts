@@ -48,7 +48,7 @@ const json = { value: ['json', 200_000] } as const;
 const smallJson = { value: ['json', 2_000] } as const;
 const [redlock, lua, bullmq] = [{ peer: 'Redlock' }, { peer: 'Lua script' }, { peer: 'BullMQ' }];
 
-/** The calls of a program. The first row warms the way of each write up, which takes thousands of log entries. */
+/** The calls of a program. A lone `set` and a lone lock warm the code of the later rows up, which takes thousands of log entries. */
 export const callRows: readonly Row[] = [
   row('set-1', '`set`', 'set', { target: 1.8, warmUpMs: 20_000 }),
   row('set-64', '`set`, 64 in flight', 'set', many),
@@ -66,8 +66,8 @@ export const callRows: readonly Row[] = [
   row('increment', '`increment`, 64 in flight', 'increment', { ...many, target: 2 }),
   row('watch-1', 'a change until its watch sees it', 'watch', { peer: 'Pub/Sub', target: 2 }),
   row('watch-json', 'a change of 200 kB of JSON until its watch sees it', 'watch', { ...json, peer: 'Pub/Sub' }),
+  row('lock-1', 'a lock, taken and released', 'lock', { ...redlock, warmUpMs: 10_000 }),
   row('lock-64', 'a lock, taken and released, 64 in flight', 'lock', { ...many, ...redlock }),
-  row('lock-1', 'a lock, taken and released', 'lock', redlock),
   { ...row('lock-file', 'a lock, against a lock file', 'lock', { peer: 'proper-lockfile' }), vias: ['startReplica'] },
   row('election', 'an election, won and left', 'elect', redlock),
   row('transaction-64', 'a transfer as a transaction, 64 in flight', 'transaction', { ...many, ...lua }),
