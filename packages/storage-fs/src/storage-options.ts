@@ -10,7 +10,7 @@ export interface FsStorageOptions {
    */
   readonly directory: string;
   /**
-   * The size of each log file in bytes, at least 4,096. Files are preallocated to this size. The first file of a new log has at most 1 MiB.
+   * The size of each log file in bytes, at least 4,096. Files are preallocated to this size.
    * @defaultValue 16 MiB
    */
   readonly segmentBytes?: number;

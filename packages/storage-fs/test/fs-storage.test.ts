@@ -1,5 +1,5 @@
 // Goal: on a real file system, the storage follows its options, handles errors of the operating system, and keeps the right files.
-import { readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import test from 'ava';
 import { type FsStorageOptions, fsStorage } from '../src/index.ts';
@@ -47,18 +47,6 @@ test('open: creates the directory and its missing parents', async (t) => {
   await storage.open();
   await storage.close();
   t.true((await readdir(directory)).some((name) => name.endsWith('.seg')));
-});
-
-test('segmentBytes: the first file of a new log has 1 MiB, and the next one has the full size', async (t) => {
-  const directory = await temporaryDirectory(t);
-  const storage = fsStorage({ directory, segmentBytes: 2 * 2 ** 20 });
-  await storage.open();
-  for (const round of [1, 2])
-    await storage.append([{ parts: [bytesOf(round, 600_000)], rounds: { from: round, to: round } }]);
-  await storage.close();
-  const names = (await readdir(directory)).filter((name) => name.endsWith('.seg')).sort();
-  const sizes = await Promise.all(names.map(async (name) => (await stat(join(directory, name))).size));
-  t.deepEqual(sizes, [2 ** 20, 2 * 2 ** 20]);
 });
 
 test('open: if the directory cannot be created, the error names the directory and the remedy', async (t) => {

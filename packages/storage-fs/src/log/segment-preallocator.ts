@@ -20,8 +20,6 @@ export interface SegmentSizing {
 }
 
 const smallBytesMin = 4_096;
-/** A start waits while its first segment is filled with zeros, so that segment is short. The later ones are created in the background. */
-const firstBytesMax = 1_048_576;
 
 const smallBytesOf = (usualBytes: number): number => Math.max(smallBytesMin, Math.floor(usualBytes / 16));
 
@@ -32,8 +30,7 @@ async function affordsLarge({ capacityBytes, space }: SegmentSizing): Promise<bo
 
 /** Resolves to the size of the first segment of a new log. */
 export async function firstSegmentBytes(sizing: SegmentSizing): Promise<number> {
-  const affordableBytes = (await affordsLarge(sizing)) ? sizing.capacityBytes : smallBytesOf(sizing.capacityBytes);
-  return Math.min(affordableBytes, firstBytesMax);
+  return (await affordsLarge(sizing)) ? sizing.capacityBytes : smallBytesOf(sizing.capacityBytes);
 }
 
 /**
