@@ -105,8 +105,6 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'sendHeartbeat: the members answer, and learn who leads, without a new entry in the log',
     'heartbeats: a leader also sends heartbeats by itself',
   ],
-  ['a decoration reads both importance and leadership, and may replace either of them', lands],
-  ['append: each importance has the meaning of its leadership', lands],
   ['likelyLeader: is the last candidate, until the leader acts again', lands],
   ['directive: names the leader, the rounds and the time of each prepare, accept and commit', lands],
   ['statusChange: reports each status change, including the final change to stopped', lands],
