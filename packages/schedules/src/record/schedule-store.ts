@@ -72,7 +72,10 @@ export class ScheduleStore {
 
   /** Calls `onChange` with the latest content, and again after each change, until `signal` is aborted. */
   follow(name: string, signal: AbortSignal, onChange: (stored: Stored) => void): Promise<void> {
-    return this.#feed.follow(recordKeyOf(name), signal, (values) => onChange(storedIn(values, name)));
+    const key = recordKeyOf(name);
+    return this.#feed.follow(key, signal, (values) =>
+      onChange({ record: checkedRecord(values.get(key), name), hasTrigger: hasTriggerIn(values, name) }),
+    );
   }
 
   /**
@@ -82,7 +85,13 @@ export class ScheduleStore {
   async change(name: string, change: (stored: Stored) => Change, signal?: AbortSignal): Promise<Changed> {
     const attempt = (errorBytes?: number): Promise<Changed> =>
       this.#data.transaction((map) => {
-        const stored = storedIn(map, name);
+        const stored: Stored = {
+          record: checkedRecord(map.get(recordKeyOf(name)), name),
+          // Read on demand, so that a trigger conflicts only with the changes that depend on it, and not with the end of a run.
+          get hasTrigger() {
+            return hasTriggerIn(map, name);
+          },
+        };
         const result = change(stored);
         const { record } = result;
         if (record !== stored.record)
@@ -105,7 +114,7 @@ export class ScheduleStore {
     const key = recordKeyOf(name);
     for (let attempt = 0; attempt < plainAttemptsMax; attempt += 1) {
       const item = await map.get(key, { signal });
-      const stored = storedIn({ get: (each) => (each === key ? item?.value : undefined) }, name);
+      const stored = { record: checkedRecord(item?.value, name), hasTrigger: false };
       const { record } = change(stored);
       try {
         if (record !== stored.record) await map.set(key, record, { if: item?.version, signal, ...lifetimeOf(record) });
@@ -130,7 +139,7 @@ export class ScheduleStore {
       // before any character of a longer name.
       return (await map.entries({ prefix: name, limit: 1, ...options }))[0];
     });
-    return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
+    return item?.key === recordKeyOf(name) ? checkedRecord(item.value, name) : undefined;
   }
 
   /** Resolves to whether a schedule exists, or to `'ended'` if it runs only once and its date is over. */
@@ -183,10 +192,12 @@ export class ScheduleStore {
   }
 }
 
-function storedIn(values: Pick<TransactionMap, 'get'>, name: string): Stored {
-  const record = values.get(recordKeyOf(name));
-  const hasTrigger = values.get(triggerKeyOf(name)) !== undefined;
-  if (record === undefined || isRecord(record)) return { record, hasTrigger };
+function hasTriggerIn(values: Pick<TransactionMap, 'get'>, name: string): boolean {
+  return values.get(triggerKeyOf(name)) !== undefined;
+}
+
+function checkedRecord(value: unknown, name: string): ScheduleRecord | undefined {
+  if (value === undefined || isRecord(value)) return value;
   const remedy = 'install the release that wrote it, or remove the schedule';
   throw new InvalidError(`the schedule ${JSON.stringify(name)}`, undefined, remedy, 'is stored in an unknown format');
 }

@@ -26,6 +26,21 @@ for (const kind of kinds) {
     t.like(await cluster.list(), [{ isPaused: false, counts: { succeeded: 5, missed: 0 } }]);
   });
 
+  test(`${kind}: a trigger that meets the end of a run does not make that end conflict`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [id] = cluster.workers;
+    const { schedules } = cluster.worker(id);
+    const job = () => cluster.calls.length < 10 && void schedules.trigger('report');
+    void cluster.join(id, { expression: '@yearly', job });
+    await cluster.passTo(1);
+    let writes = 0;
+    cluster.node('a').on('apply', ({ entry }) => entry?.type === ('map/batch' as string) && writes++);
+    await cluster.clock.run(schedules.trigger('report'));
+    await cluster.passTo(3);
+    t.like(await cluster.list(), [{ counts: { succeeded: 10 } }]);
+    t.true(writes <= 30, `${writes} entries, but a run needs only three: its trigger, its claim and its end`);
+  });
+
   test(`${kind}: a pause holds a retry back, and counts the ticks that were due`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const { schedules } = cluster.worker(cluster.workers[0]);
