@@ -12,11 +12,22 @@ export const snapshotMutants = [
     [
       [
         'H102 a large state is encoded from the objects that it still changes',
+        'this.#copy = { value: copy.value }',
+        'this.#copy = { value }',
+      ],
+    ],
+    simulation,
+  ),
+  ...mutantsOf(
+    `${core}/formats/frozen-state.ts`,
+    [
+      [
+        "H102 a codec of one's own encodes a large state from the objects that it still changes",
         'new MapCheck(copy.value, checkParts)',
         'new MapCheck(value, checkParts)',
       ],
     ],
-    simulation,
+    sharedObjects,
   ),
   ...mutantsOf(
     `${core}/node/start-core.ts`,

@@ -167,6 +167,7 @@ const eightBytes = () => new Uint8Array(8);
 for (const [what, make, codec] of [
   ['plain objects', plain(2_000)],
   ['more plain objects than one step copies', plain(20_000)],
+  ['plain objects that a codec of its own encodes', plain(20_000), { ...jsonCodec }],
   ['bytes in a StateMap', inStateMap(eightBytes, (bytes) => bytes)],
   [
     'a StateMap whose values are frozen only at the top',
