@@ -66,12 +66,6 @@ const ofRanges = [
   ],
   [
     'packages/coordination/src/state/table/map-table.ts',
-    'P11 a range deletion removes a key that a later call has set',
-    'if (upTo === 0 || page.recordAt(position).version <= upTo) ',
-    '',
-  ],
-  [
-    'packages/coordination/src/state/table/map-table.ts',
     'H37 a range deletion is hidden from watches',
     'for (const key of keys) this.#change({ map, key });',
     'for (const key of keys) this.#maps.get(map)?.delete(key);',

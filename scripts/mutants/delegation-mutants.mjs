@@ -56,12 +56,9 @@ const ofEffects = [
   ),
   ...of(
     'delegatee',
-    ['member-changes'],
-    ['P14 a removed node changes the members through the leader', "throw new ExiledError('none');", ';'],
-  ),
-  ...of(
-    'delegatee',
     ['delegatee'],
+    ['P14 a removed node changes the members through the leader', '!isChange && openRounds()', 'openRounds()'],
+    ['P14 a stranger appends through the leader', "throw new ExiledError('none');", '{}'],
     [
       'H52 a restarted delegatee carries out earlier requests',
       '    const session = this.#sessions.get(token);',

@@ -41,18 +41,17 @@ export const flowMutants = [
   ...of('link/src/connection/request-window', [
     ['H113 requests do not wait their turn', 'this.#weight < windowWeight', 'this.#weight >= 0'],
   ]),
+  ...of(
+    'link/src/connection/open-watches',
+    [['H113 a shared answer is older than a write of its process', '|| round < minRound', '|| round < -minRound']],
+    ['link', 'open-watches'],
+  ),
   ...of('link/src/connection/open-watches', [
     [
       'H113 a shared first value is not linearizable',
       'isLinearizable || round < minRound',
       '!isLinearizable && round < minRound',
       'first value of a watch',
-    ],
-    [
-      'H113 a shared answer is older than a write of its process',
-      '|| round < minRound',
-      '|| round < -minRound',
-      'after the writes',
     ],
     [
       'H113 an old watch gives way to a newcomer',

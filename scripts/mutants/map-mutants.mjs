@@ -307,6 +307,11 @@ const ofLargeMaps = [
     `${state}/table/map-table.ts`,
     [
       ['H89 the pages of format 4 depend on when a member has restored a snapshot', 'items.repack();', 'void items;'],
+      [
+        'H89 a range deletion of 0.10 removes a key that a later call has set',
+        'if (upTo === 0 || page.recordAt(position).version <= upTo) ',
+        '',
+      ],
       ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
       ['H89 a snapshot loses the limits of the maps', 'new MapQuotas(frozen.limits', 'new MapQuotas(undefined'],
     ],

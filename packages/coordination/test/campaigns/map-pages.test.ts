@@ -35,7 +35,9 @@ test('pages: a restored table has the same pages as one that never stopped, and 
     const isDeletion = below(10) < (step % 2_000 < 1_200 ? 2 : 9);
     const timed = { ...(below(2) === 0 && { ttlMs: 1 + below(1e12) }), keepTtl: step > 800 && below(3) === 0 };
     for (const each of [table, copy]) {
-      change(each, isDeletion ? { map: 'm', key } : { map: 'm', key, value: bytes, ...timed });
+      const operations = [isDeletion ? { map: 'm', key } : { map: 'm', key, value: bytes, ...timed }];
+      // The copy is restored before the log enters format 4, which begins to store the division into pages.
+      call(each, { conditions: [], operations }, step > 800 ? 9 : 2);
       if (step % 70 === 0) apply(each, { type: 'map/tick', version: 2, from: step - 70, to: step });
     }
     if (isDeletion) model.delete(key);
@@ -76,6 +78,14 @@ test('limits: the maps of the library have room of their own only from format 4 
   t.like(table.room.usage, { keysMax: 65_536, bytesMax: 65 * 2 ** 20, keyCount: 65 });
   call(table, limits(0, 64 * 2 ** 20));
   t.deepEqual([put('m', 0), change(table, { map: 'm', key: '0', value })], ['committed', 'committed']);
+});
+
+test('delete: an entry of 0.10 for a prefix keeps the keys that were set after its version', (t) => {
+  const table = new MapTable();
+  for (const key of ['p1', 'p2', 'p0']) change(table, { map: 'm', key, value });
+  call(table, { ...none, step: { kind: 'prefix', map: 'm', key: 'p', upTo: 2 } });
+  t.like([...table.range({ map: 'm', prefix: '', after: '', limit: 3 })], [{ key: 'p0' }]);
+  t.is(table.version, 5);
 });
 
 test('keepTtl: an entry of an older format cannot use it, because older members would disagree', (t) => {

@@ -114,9 +114,12 @@ test('delegation: stop() makes pending appends fail, and the effect is unknown o
   await cluster.clock.pass(700);
   const waiting = b.append(add());
   await cluster.clock.pass(10);
-  const failures = Promise.all([cluster.clock.failure(sent), cluster.clock.failure(waiting)]);
+  const errors: AppendError[] = [];
+  for (const [at, append] of [sent, waiting].entries()) append.catch((error: AppendError) => (errors[at] = error));
   await cluster.clock.run(b.stop());
-  const [first, second] = (await failures) as readonly AppendError[];
+  // The appends end with the stop, and not with a timeout.
+  await cluster.clock.pass(1);
+  const [first, second] = errors;
   t.true(first instanceof ShutDownError);
   t.is(first?.effect, 'unknown');
   t.true(second instanceof ShutDownError);

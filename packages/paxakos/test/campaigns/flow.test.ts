@@ -239,7 +239,7 @@ if (isVerifying)
       await clock.pass(12);
     }
     t.deepEqual(
-      await clock.run(Promise.all(readings), 4_500),
+      await clock.run(Promise.all(readings), 3_500),
       ids.map(() => ({ ok: 3 })),
     );
   });
