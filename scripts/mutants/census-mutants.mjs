@@ -11,6 +11,7 @@ export const censusMutants = [
   ...mutantsOf(
     `${members}/member-formats.ts`,
     [
+      ['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', ''],
       ['H106 a member declares more than its standbys read', 'standby.reads(name)', 'standby.reads(name) + 999'],
       [
         'H106 a member that is down counts with its first answer',
@@ -19,11 +20,6 @@ export const censusMutants = [
       ],
     ],
     formats,
-  ),
-  ...mutantsOf(
-    `${members}/member-formats.ts`,
-    [['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', '', 'first keepTtl']],
-    real,
   ),
   ...mutantsOf(
     `${members}/format-memory.ts`,
@@ -46,11 +42,6 @@ export const censusMutants = [
     'packages/core/src/internal/format-exchange.ts',
     [['H106 a lost revision is not repeated', 'this.doubt(id);', '']],
     formats,
-  ),
-  ...mutantsOf(
-    'packages/core/src/internal/format-exchange.ts',
-    [['H123 each revision of the formats asks for an answer', 'now + askMsMin;', 'now;']],
-    ['paxakos', 'campaigns/order-readers'],
   ),
   ...mutantsOf(
     'packages/coordination/src/application-state/peer-types.ts',

@@ -73,8 +73,6 @@ export class FormatExchange {
   /** The formats for which this process has declared a version above 1. If there are none, it need not ask its peers. */
   readonly #own = new Map<string, number>();
   readonly #peers = new Map<NodeId, PeerFormats>();
-  /** The time from which a revision asks the peers for an answer again. Before that time, a revision only informs them. */
-  #revisionAsksAt = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, send: (peer: NodeId, bytes: Uint8Array) => void) {
     this.#clock = clock;
@@ -86,19 +84,17 @@ export class FormatExchange {
     if (version > this.own(name)) this.#own.set(name, version);
   }
 
-  /** Raises or lowers declared formats at any time, and tells the peers. */
+  /**
+   * Raises or lowers declared formats at any time, and tells the peers. Their answers must not cause one revision after another, because the
+   * messages would then multiply between two processes with one id (H123).
+   */
   revise(versions: ReadonlyMap<string, number>): void {
     const changed = [...versions].filter(([name, version]) => version !== this.own(name));
     if (changed.length === 0) return;
     for (const [name, version] of changed) this.#own.set(name, version);
-    // An answer can cause the next revision. If each revision were a question, two processes with one id and different answers would make the
-    // messages multiply.
-    const now = this.#clock.now();
-    const isQuestion = now >= this.#revisionAsksAt;
-    if (isQuestion) this.#revisionAsksAt = now + askMsMin;
     for (const id of this.#peers.keys()) {
       this.doubt(id);
-      this.#send(id, this.#encoded(isQuestion));
+      this.#send(id, this.#encoded(true));
     }
   }
 
