@@ -47,13 +47,8 @@ export const jobGroupMutants = [
   ]),
   ...of(
     'coordination/state/combined/handler-jobs',
-    ['paxakos', 'handler-jobs'],
-    [
-      'a handler passes an older member in silence',
-      '? kindsVersion :',
-      '? Math.min(kindsVersion, jobsVersion) :',
-      'member of 0.6',
-    ],
+    ['coordination', 'handler-job-formats'],
+    ['the group of a handler leaves the state in an older format', '? kindsVersion :', '? jobsVersion :'],
   ),
   ...of('coordination/maps/transactions/map-transaction', cluster, [
     'a second plan in a transaction keeps the first place',

@@ -19,7 +19,7 @@ export const jobRetryMutants = [
   ...mutantsOf(
     'packages/schedules/src/jobs/run-now.ts',
     [
-      ['H120 steering: runNow revives a cancelled job', '{ if: job.version, ...options }', 'options', 'revives'],
+      ['H120 steering: runNow revives a cancelled job', '{ ...options, if: job.version }', 'options', 'revives'],
       [
         'H121 steering: runNow moves a job whose date has passed',
         '(dueAtOf(record) ?? now) <= now',

@@ -19,10 +19,10 @@ export const jobStopMutants = [
     ['H111 handle ends before its job', 'this.#isStopped && !Number', 'false && !Number', 'late success'],
   ),
   ...of('decorations/leaser/src/session/lease-handle', 'job-stops', [
-    'H111 a stop without a grace records nothing',
+    'H111 a job without a grace runs on during the grace of another',
     ' || this.#call.onGraceEnd !== undefined',
     '',
-    'two deployments',
+    'without a grace',
   ]),
   ...of('decorations/leaser/src/leaser', 'job-stops', [
     'H111 a stop cuts a long grace short',

@@ -115,6 +115,7 @@ test('guard: without the token, with a wrong one or from another site, no route 
     t.is(await statusWith({ authorization: `Bearer ${wrong}` }), 401);
   t.is(await statusWith({ 'x-forwarded-for': '192.0.2.1' }), 401);
   t.is(await statusWith({ 'paxakos-token': '' }), 403);
+  t.regex((await ask(node, '/api/locks', undefined, { 'paxakos-token': '' })).text, /this request needs the token/);
   t.is(await statusWith({ 'paxakos-token': '', 'x-forwarded-for': '192.0.2.1' }), 403);
   t.is(await statusWith({ 'paxakos-token': token, origin: 'https://other.example' }), 403);
   // A proxy may send a token of its own, or add that of the node.

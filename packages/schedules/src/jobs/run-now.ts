@@ -36,7 +36,7 @@ export class RunNowWriter {
     const sending = abortable(Promise.all([reading, this.#sent]), options.signal).then(([[job, time]]) => {
       const record = job?.state === 'waiting' ? dueRecord(job, time.reached) : undefined;
       // Wrap the promise in an object, so that the next call does not wait for the commit.
-      return { commit: job && record && unlessChanged(this.#jobs.set(id, record, { if: job.version, ...options })) };
+      return { commit: job && record && unlessChanged(this.#jobs.set(id, record, { ...options, if: job.version })) };
     });
     this.#sent = Promise.allSettled([this.#sent, sending]).then(() => {});
     return Boolean(await (await sending).commit);

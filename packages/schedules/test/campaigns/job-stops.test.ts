@@ -42,6 +42,19 @@ for (const kind of kinds) {
     t.is(cluster.runs.length, 49);
   });
 
+  test(`H111 on ${kind}: a stop interrupts a job without a grace at once, although another run has a long one`, async (t) => {
+    const cluster = await jobCluster(kind);
+    const [x] = cluster.workers;
+    await cluster.plan('a');
+    void cluster.handle(x, { job: forever, graceMs: 0 });
+    void cluster.join(x, { job: forever, graceMs: 20_000 });
+    await cluster.clock.until(() => cluster.runs.length === 1 && cluster.calls.length === 1);
+    const stopping = cluster.worker(x).stop();
+    await cluster.clock.pass(1_000);
+    t.regex(`${(await cluster.jobs())[0]?.last?.error}`, stopText);
+    await cluster.clock.run(stopping);
+  });
+
   test(`schedules on ${kind}: a stop is recorded as one, and run still waits for the job`, async (t) => {
     const cluster = await jobCluster(kind);
     const [x, y] = cluster.workers;
