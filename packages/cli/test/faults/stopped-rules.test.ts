@@ -241,6 +241,17 @@ for (const options of [{ formatVersionMax: 9 }, { codec: { ...jsonCodec } }])
     t.deepEqual(filesIn(directory, /^snapshot/), snapshots);
   });
 
+for (const formatVersionMax of [9, 10])
+  test(`H106: a change raises no format beyond that of a service with formatVersionMax ${formatVersionMax}`, async (t) => {
+    const directory = dataFolder(t);
+    const node = await startService(t, directory, { formatVersionMax });
+    await node.maps.config.set('limit', 1);
+    await node.stop();
+    // A key that expires uses format 10 where it may. The second command gets the limit from the first one.
+    for (const value of [2, 3]) await post(directory, '/api/map/set', { ...key, value, ttlMs: 600_000 });
+    t.is(/"format":(\d+)/.exec(String(await backupOf(directory)))?.[1], `${formatVersionMax}`);
+  });
+
 test('H72: a restored directory is read, but only its service may continue it', async (t) => {
   const [folder, source] = [dataFolder(t), dataFolder(t)];
   const node = await startService(t, source);

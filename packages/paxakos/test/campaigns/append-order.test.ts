@@ -1,6 +1,6 @@
 // Goal: the appends of one node or client take effect in the order of its calls (H123). Method: nodes and clients on a virtual clock append
 // numbers without waiting, and the state remembers their order.
-import { createNode, never } from '@paxakos/core';
+import { createNode, never, overTransport } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
@@ -137,6 +137,23 @@ for (const place of places) {
     t.deepEqual(await clock.run(caller.query('of', 'x')), upTo(500));
   });
 }
+
+test('H123: a member keeps the appends of a client behind a large one if its leader cannot restore the order', async (t) => {
+  const cluster = new MemberCluster();
+  const { clock, network } = cluster;
+  const communicator = overTransport(network.transport('a'), { cluster: 'paxakos' });
+  const plain = { transport: undefined, communicator: Object.assign(communicator, { afterTransfers: undefined }) };
+  for (const id of ['a', 'b', 'c']) await cluster.start(id, member, id === 'a' ? plain : {});
+  network.setAll({ delayMs: 1 });
+  await clock.run(cluster.node('a').append(note('first', 0)));
+  network.cut('client', 'a');
+  const client = (await cluster.connect(member, 'client')) as unknown as Caller;
+  const { round } = await clock.run(client.append(note('y', 0)));
+  const commits = await clock.run(Promise.all(sizes.map((bytes, n) => client.append(note('x', n, bytes)))));
+  t.is(cluster.node('a').status, 'leading');
+  t.deepEqual(await clock.run(client.query('of', 'x')), upTo(sizes.length));
+  t.is(commits.at(-1)?.round, round + sizes.length, 'no entry was sent twice');
+});
 
 test('H123: an append that takes effect while it waits for its next turn is not sent again', async (t) => {
   // The layer of a version keeps the place of an append beyond its call.
