@@ -18,12 +18,11 @@ export const jobStopMutants = [
     ],
     ['H111 handle ends before its job', 'this.#isStopped && !Number', 'false && !Number', 'late success'],
   ),
-  ...of('decorations/leaser/src/session/lease-handle', 'job-stops', [
-    'H111 a job without a grace runs on during the grace of another',
-    ' || this.#call.onGraceEnd !== undefined',
-    '',
-    'without a grace',
-  ]),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/lease-handle.ts',
+    [['H111 a holder without a grace waits for the grace of another', ' || this.#call.onGraceEnd !== undefined', '']],
+    ['decorations/leaser', 'leaser'],
+  ),
   ...of('decorations/leaser/src/leaser', 'job-stops', [
     'H111 a stop cuts a long grace short',
     '2 * longGraceMsMax',

@@ -131,6 +131,22 @@ test('delegation: stop() makes pending appends fail, and the effect is unknown o
   await cluster.stopAll();
 });
 
+test('delegation: stop() ends an append to a chosen delegatee, without waiting for a timeout', async (t) => {
+  const cluster = await ledCluster({ delegation: { delegatee: () => 'a' } });
+  await cluster.append('b', add());
+  const b = cluster.node('b');
+  cluster.network.cut('a');
+  let error: unknown;
+  b.append(add()).catch((thrown: unknown) => (error = thrown));
+  await cluster.clock.pass(1);
+  t.is(b.delegation.inFlight, 1);
+  await cluster.clock.run(b.stop());
+  await cluster.clock.pass(1);
+  t.like(error, { code: 'PAXAKOS_SHUT_DOWN', effect: 'unknown' });
+  t.is(b.delegation.inFlight, 0);
+  await cluster.stopAll();
+});
+
 test('delegation: a stopped node does not retry', async (t) => {
   const cluster = await ledCluster();
   await cluster.append('b', add());

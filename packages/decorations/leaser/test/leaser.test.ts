@@ -523,6 +523,19 @@ test('leaser: throws an error that names the invalid option or argument', async 
   await cluster.stopAll();
 });
 
+test('leaser: a stop calls onGraceEnd of a lease without a grace at once, although another lease has a long one', async (t) => {
+  const cluster = await startedCluster();
+  const onGraceEnd = (lease: Lease): void => void lease.release();
+  const short = await taken(cluster, 'a', 'short', { graceMs: 0, onGraceEnd });
+  await taken(cluster, 'a', 'long', { graceMs: 20_000 });
+  const stopping = cluster.node('a').stop();
+  await cluster.clock.pass(1_000);
+  t.true(short.signal.aborted);
+  t.is(cluster.table('b').holderOf('short'), undefined);
+  await cluster.clock.run(stopping);
+  await cluster.stopAll();
+});
+
 test('leaser: a waiter does not get a lease just because an older snapshot names its claim as the holder', async (t) => {
   const cluster = await startedCluster();
   const first = await taken(cluster, 'a');

@@ -141,18 +141,28 @@ for (const place of places) {
 test('H123: a member keeps the appends of a client behind a large one if its leader cannot restore the order', async (t) => {
   const cluster = new MemberCluster();
   const { clock, network } = cluster;
-  const communicator = overTransport(network.transport('a'), { cluster: 'paxakos' });
+  const transport = network.transport('a');
+  const open = transport.open.bind(transport);
+  let receivedBytes = 0;
+  const counting =
+    (deliver: Parameters<typeof open>[1]): typeof deliver =>
+    (frame, sender) => {
+      receivedBytes += frame.length;
+      deliver(frame, sender);
+    };
+  transport.open = (self, deliver, name) => open(self, counting(deliver), name);
+  const communicator = overTransport(transport, { cluster: 'paxakos' });
   const plain = { transport: undefined, communicator: Object.assign(communicator, { afterTransfers: undefined }) };
   for (const id of ['a', 'b', 'c']) await cluster.start(id, member, id === 'a' ? plain : {});
   network.setAll({ delayMs: 1 });
   await clock.run(cluster.node('a').append(note('first', 0)));
   network.cut('client', 'a');
   const client = (await cluster.connect(member, 'client')) as unknown as Caller;
-  const { round } = await clock.run(client.append(note('y', 0)));
-  const commits = await clock.run(Promise.all(sizes.map((bytes, n) => client.append(note('x', n, bytes)))));
+  await clock.run(client.append(note('y', 0)));
+  await clock.run(Promise.all(sizes.map((bytes, n) => client.append(note('x', n, bytes)))));
   t.is(cluster.node('a').status, 'leading');
   t.deepEqual(await clock.run(client.query('of', 'x')), upTo(sizes.length));
-  t.is(commits.at(-1)?.round, round + sizes.length, 'no entry was sent twice');
+  t.true(receivedBytes < 1.05 * sizes.reduce((sum, each) => sum + each), 'no large entry was sent twice');
 });
 
 test('H123: an append that takes effect while it waits for its next turn is not sent again', async (t) => {
