@@ -348,6 +348,8 @@ export class ClaimLoop extends WorkLoop {
     const { clock, reports } = this.#parts;
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
+      // Read the trigger before any early return, so that a client fetches both keys in one round trip.
+      const { hasTrigger } = stored;
       if (this.#isOtherKind(stored.record)) {
         // This loop's schedule, which runs once, was removed, and a repeating schedule has taken its name before this process noticed. Change nothing.
         if (this.hasDate && !this.isNew) return { record: stored.record };
@@ -363,7 +365,7 @@ export class ClaimLoop extends WorkLoop {
       // Add the time that has passed since `time` was read. Otherwise, a slow transaction would find that other processes have moved the record past
       // that time, and would conclude that the clocks have stepped back.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
-      const offer = this.#offerOf({ ...stored, record }, { ...time, ceiling });
+      const offer = this.#offerOf({ record, hasTrigger }, { ...time, ceiling });
       this.#joiner.noteAttempt();
       return choose(offer) ?? { record };
     };
