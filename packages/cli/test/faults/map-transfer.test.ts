@@ -188,7 +188,10 @@ test('map import: a mistake after the first request names its line, and changes 
   const tried = await cli('import to - --dry-run --convert', `${linesOf(2)}{"key":"x","value":0}`);
   t.is(tried.out, 'would import 3 keys: 2 new, 1 replaced\n');
   t.regex(tried.err, /warning: the schema of the map changes 1 value, first in line 3/);
-  if (isVerifying) t.regex((await cli('import from -', linesOf(70_000))).err, /line 65536 .* limits --keys 70001$/m);
+  if (isVerifying) {
+    await node.maps.setLimits({ keysMax: 65_536 });
+    t.regex((await cli('import from -', linesOf(70_000))).err, /line 65536 .* limits --keys 70001$/m);
+  }
   t.deepEqual(await contentOf(to), [['k0', 'old']]);
   t.like(await node.maps.getLimits(), { keyCount: 1 });
 });
