@@ -1,6 +1,6 @@
 // Goal: a start that would leak or lose data is refused at each entrance, names its remedy, and changes nothing on disk. Method: real
 // processes in a project of their own, with no variables but those that the test sets.
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { dataFolder, livenessMs } from '@paxakos/testing';
@@ -89,12 +89,19 @@ for (const entrance of entrances) {
 }
 
 for (const entrance of ['startNode', 'startReplica', 'serve'] as const) {
-  test.serial(`${entrance}: refuses PAXAKOS_DATA behind the byte order mark of an --env-file`, async (t) => {
+  test.serial(`${entrance}: never ignores PAXAKOS_DATA behind the byte order mark of an --env-file`, async (t) => {
     const project = new Project(t);
     project.write('.env', '\ufeff# the disk\nPAXAKOS_DATA=disk\n');
-    const output = await project.start(entrance, undefined, { flags: ['--env-file=.env'] });
-    t.regex(output, /PAXAKOS_DATA is hidden by the byte order mark/);
-    t.deepEqual([existsSync(join(project.home, 'disk')), existsSync(join(project.home, 'data'))], [false, false]);
+    const flags = ['--env-file=.env'];
+    // Node.js 20 makes the mark a part of the variable's name, but newer releases skip it.
+    const seen = execFileSync(process.execPath, [...flags, '-p', 'process.env.PAXAKOS_DATA'], {
+      cwd: project.home,
+      env: {},
+    });
+    const isSkipped = String(seen).trim() === 'disk';
+    const output = await project.start(entrance, undefined, { flags });
+    t.regex(output, isSkipped ? /^started$/ : /PAXAKOS_DATA is hidden by the byte order mark/);
+    t.deepEqual([existsSync(join(project.home, 'disk')), existsSync(join(project.home, 'data'))], [isSkipped, false]);
   });
 
   test.serial(`${entrance}: refuses a comment in PAXAKOS_CLUSTER`, async (t) => {
