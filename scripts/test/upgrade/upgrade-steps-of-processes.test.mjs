@@ -1,6 +1,6 @@
 // Goal: a running cluster of 0.10.2 follows the upgrade steps that concern a whole process: its rules, its environment, and the scripts beside it.
 // Method: each member is a process. While one is down, this release refuses its old settings, and a client writes through the other two.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -200,13 +200,22 @@ for (const [name, { member, refusal }] of Object.entries(modules))
 
 const withFile = (release, text) => ({ args: ['--env-file=.env', ...app(release)], files: { '.env': text } });
 
-test.serial('a cluster of 0.10.2 drops the byte order mark that has hidden PAXAKOS_DATA', async (t) => {
-  const marked = '\ufeffPAXAKOS_DATA=disk\n';
-  const machines = await Machines.found(t, withFile(former, marked));
-  await machines.roll(withFile(present, 'PAXAKOS_DATA=data\n'), (id) =>
-    machines.refuse(id, withFile(present, marked), /PAXAKOS_DATA.*byte order mark/),
-  );
-});
+const marked = '\ufeffPAXAKOS_DATA=disk\n';
+
+/** Newer releases of Node.js skip the mark, so it hides nothing there, and the step does not apply. */
+function isHiddenByMark() {
+  writeFileSync(join(scratch, '.env'), marked);
+  const args = ['--env-file=.env', '-p', 'process.env.PAXAKOS_DATA'];
+  return String(execFileSync(process.execPath, args, { cwd: scratch, env: {} })).trim() !== 'disk';
+}
+
+if (isHiddenByMark())
+  test.serial('a cluster of 0.10.2 drops the byte order mark that has hidden PAXAKOS_DATA', async (t) => {
+    const machines = await Machines.found(t, withFile(former, marked));
+    await machines.roll(withFile(present, 'PAXAKOS_DATA=data\n'), (id) =>
+      machines.refuse(id, withFile(present, marked), /PAXAKOS_DATA.*byte order mark/),
+    );
+  });
 
 // The `--env-file` of Node.js removes one pair of quotes, so the file needs two.
 test.serial('a cluster of 0.10.2 puts quotes around a name that it has used with its comment', async (t) => {
