@@ -14,7 +14,9 @@ const magic: readonly number[] = [0xc1, 0x70, 0x78, 0x62, 0x69, 0x6e, 0x00, bina
 const lengthBytes = 4;
 
 export function isBinaryForm(bytes: Uint8Array): boolean {
-  return bytes[0] === magic[0] && magic.every((byte, at) => bytes[at] === byte);
+  // A loop, because `every` would allocate a closure for each entry.
+  for (let at = 0; at < magic.length; at += 1) if (bytes[at] !== magic[at]) return false;
+  return true;
 }
 
 /** Returns the output of a custom codec. Throws an `InvalidError` if readers would take it for the binary form. */

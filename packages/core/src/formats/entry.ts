@@ -2,7 +2,8 @@ import { BinaryBlocks, binaryVersion, isBinaryForm } from '../bytes/binary-form.
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { writeTicket } from '../bytes/ticket.ts';
-import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
+import { encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
+import { ValueCache } from '../bytes/value-cache.ts';
 import type { EntryKind, SessionTicket } from '../contracts/index.ts';
 import type { Entry } from '../contracts/message.ts';
 
@@ -34,6 +35,8 @@ const sharedBytesMax = 2_048;
 let slab = memoryOf(0);
 let slabUsed = 0;
 const ticketWriter: ByteWriter = new ByteWriter();
+/** A log has few types, and each node reads the type of each entry. */
+const types = /* @__PURE__ */ new ValueCache();
 
 /** Bytes, a string that stands for its bytes in UTF-8, or the blocks of a binary form. */
 export type Part = Uint8Array | string | BinaryBlocks;
@@ -128,7 +131,7 @@ export function entryFrom(bytes: Uint8Array): Entry | undefined {
 
 /** Returns the type of an entry; an empty string for a system entry. Throws a `TypeError` if the type is not valid UTF-8. */
 export function typeOf(entry: Entry): string {
-  return decodeUtf8(entry.bytes, idAt + entry.id.length, typeEnd(entry.bytes));
+  return types.text(entry.bytes, idAt + entry.id.length, typeEnd(entry.bytes));
 }
 
 /** Returns the type of an entry in UTF-8, as a view of the entry's bytes. */
