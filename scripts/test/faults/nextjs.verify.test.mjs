@@ -78,6 +78,7 @@ function assertOneReplica(t, server) {
 }
 
 test.serial('next dev: a route and a page share one replica, which survives an edit of its module', async (t) => {
+  write('.env.development', 'DATA_DIR=data\n');
   const server = await serve(t, 'exec node_modules/.bin/next dev --hostname 127.0.0.1');
   t.deepEqual([await server.visit(), await server.page()], ['{"visits":1}', 'Visits: 1']);
   write('lib/replica.js', `${files['lib/replica.js']}export const label = 'Guests';\n`);
