@@ -4,12 +4,8 @@ import { availableParallelism } from 'node:os';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-// Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions that the
-// test soon calls no more. Later versions of Node.js refuse the second option.
-const nodeArguments = [
-  '--max-semi-space-size=32',
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
-];
+// Simulated clusters spend a tenth of their processor time on a small young generation.
+const nodeArguments = ['--max-semi-space-size=32'];
 
 const base = {
   files: ['test/**/*.test.ts', '!test/{browser,campaigns,faults}/**'],

@@ -23,6 +23,5 @@ overrides:
   "@keyv/test-suite>sqlite3": "-"
   "@keyv/test-suite>vitest": "-"
   "@keyv/test-suite>@vitest/coverage-v8": "-"
-# pnpm refuses a version that is less than a day old. This one is only a dependency of tests.
-minimumReleaseAgeExclude:
-  - zod@4.7.0
+  # The root has the same name and version, so that an installation from git gives `paxakos`.
+  paxakos: link:packages/paxakos

@@ -9,9 +9,7 @@ updates:
       minor-and-patch:
         update-types: [minor, patch]
     ignore:
-      # The next major of AVA does not run on Node 20, and @types/node must match the oldest supported Node.
-      - dependency-name: ava
-        update-types: ["version-update:semver-major"]
+      # @types/node must match the oldest supported Node.js.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
 

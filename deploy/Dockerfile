@@ -1,11 +1,11 @@
 # The image of `paxakos serve`. Build it in the root of the repository:
 #   docker build -f deploy/Dockerfile -t paxakos:1 .
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm run pack -- /vendor
 
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /app
 COPY --from=build /vendor vendor
 RUN npm init -y && npm install --omit=dev \

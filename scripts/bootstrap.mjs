@@ -42,7 +42,7 @@ export const browserFolder = join(tools, 'browser');
 const systemFolders = process.platform === 'win32' ? [] : ['/usr/local/sbin', '/usr/sbin'];
 
 /**
- * The file of certificates that a download may need. With `NODE_EXTRA_CA_CERTS`, each start of Node.js 20 takes 0.2 s longer, and the tests
+ * The file of certificates that a download may need. With `NODE_EXTRA_CA_CERTS`, each start of Node.js takes longer, and the tests
  * start thousands of processes. So they get it only under another name, and the commands that download rename it back.
  */
 export const extraCertificates = process.env.NODE_EXTRA_CA_CERTS ?? process.env.PAXAKOS_EXTRA_CA_CERTS;
@@ -201,9 +201,9 @@ export async function ensureRuntime(name) {
   return join(folder, path);
 }
 
-/** Installs the Node.js and the npm that a newcomer gets today into `.tools`. Resolves to the folders of their programs. */
-export async function ensureNewestTools() {
-  const [node, npm] = ['26.15.0', '12.2.3'];
+/** Installs the newest npm into `.tools`. Resolves to a list with the folder of its programs, for the front of PATH. */
+export async function ensureNewestNpm() {
+  const npm = '12.2.3';
   const folder = join(tools, `npm-${npm}`);
   const links = join(folder, 'links');
   await locked(() => {
@@ -211,7 +211,7 @@ export async function ensureNewestTools() {
     unpackPackage(`npm@${npm}`, folder);
     for (const name of ['npm', 'npx']) linkProgram(join(folder, `bin/${name}-cli.js`), join(links, name));
   });
-  return [await ensureNode(node), links];
+  return [links];
 }
 
 /** Returns the paths of all `package.json` files of a workspace, in a fixed order. */

@@ -2,8 +2,8 @@
 // that it needs. Before that, it can import only built-in modules of Node.js, and other files that do the same. Installations and builds
 // print to stderr, and only the command itself prints to stdout.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
 import { binPath, ensureInstalled, ensurePnpm, environment, mustRun, root, turboPath } from './bootstrap.mjs';
 import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { interruptionSignal, runForeground } from './foreground.mjs';
@@ -57,6 +57,23 @@ async function runSlowTiers(tasks, signal) {
   }
 }
 
+/** Runs a task with turbo, which chooses the names of its logs. Then moves each log to its step, where the totals look for it. */
+async function runKeepingLogs(task, args) {
+  const options = { cwd: root, env: environment(), encoding: 'utf8', maxBuffer: Infinity };
+  const plan = spawnSync(turboPath(), ['run', task, '--dry=json', ...args], options);
+  const planned = plan.status === 0 ? JSON.parse(plan.stdout).tasks : [];
+  const moves = stepsOf([task]).flatMap(({ name, log }) =>
+    planned.filter((each) => each.package === name).map(({ logFile }) => [join(root, logFile), log]),
+  );
+  for (const [from] of moves) rmSync(from, { force: true });
+  const code = await turbo([task, '--output-logs=hash-only', ...args]);
+  for (const [from, to] of moves.filter(([from]) => existsSync(from))) {
+    mkdirSync(dirname(to), { recursive: true });
+    renameSync(from, to);
+  }
+  return code;
+}
+
 /** Runs some tiers of all packages, or of those that `--filter` selects. The last line of the output contains the totals. */
 async function test(tasks, args) {
   for (const task of tasks) await provideFor(task);
@@ -68,8 +85,7 @@ async function test(tasks, args) {
   if (signal.aborted) return signal.reason;
   // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
   // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
-  const runTask = (task, more) =>
-    turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...more, '--', '--tap']);
+  const runTask = (task, more) => runKeepingLogs(task, ['--only', '--force', ...flags, ...more, '--', '--tap']);
   const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
   const codes = [];
   if (!isWhole) for (const task of tasks) codes.push(await runTask(task, []));

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 
-const { meta } = createRequire(resolve('package.json'))('ava');
+const { meta } = createRequire(resolve('package.json'))('ava').default;
 const name = meta.file.replace(/^.*\/test\/|(\.test)?\.m?js$/g, '');
 
 /** Only Linux tells the processor time of the processes that a test has started, in hundredths of a second. */

@@ -14,7 +14,7 @@ import { runLogged } from './foreground.mjs';
  * @property {string} task The name of the tier's script, such as `test:faults`.
  * @property {string} script The text of that script.
  * @property {string[]} files The test files.
- * @property {string} log The file that gets the output. turbo uses the same one.
+ * @property {string} log The file that gets the output.
  * @property {string} lane Steps of one lane must not overlap, because they compile into the same folder.
  */
 
@@ -28,7 +28,7 @@ export const stepsOf = (tasks, isVerifying) =>
       const [folder, script] = [relative(root, dirname(path)), scripts?.[task]];
       if (folder === '' || script === undefined) return [];
       const files = sourcesOf(task.split(':')[1], dirname(path), isVerifying);
-      const log = join(root, folder, '.turbo', `turbo-${task.replaceAll(':', '$colon$')}.log`);
+      const log = join(root, folder, '.turbo', `${task.replaceAll(':', '-')}.log`);
       const lane = script.includes('tsc ') ? name : `${name} ${task}`;
       return files.length === 0 ? [] : [{ name, folder, task, script, files, log, lane }];
     }),

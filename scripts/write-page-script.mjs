@@ -12,7 +12,7 @@ const build = await rolldown({
   input: join(folder, 'script/main.ts'),
   platform: 'browser',
   tsconfig: false,
-  transform: { target: 'es2023' },
+  transform: { target: 'es2025' },
   onLog: (_level, { message }) => {
     throw new Error(message);
   },

@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run build
       - id: changesets
         uses: changesets/action@v1
@@ -56,8 +56,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          # `verify` installs the newer versions beside it.
-          node-version: 20
+          node-version: 26
       - uses: actions/cache/restore@v4
         with:
           path: .tools/verify/passed
@@ -80,7 +79,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run build
       - uses: changesets/action@v1
         with:

@@ -2,8 +2,7 @@ import type { Codec, LogEntry, State } from '@paxakos/core';
 
 /** A 16-byte operation: as bytes for `operationCodec`, or as text for JSON. */
 export type BenchOperation =
-  | LogEntry<'set', { readonly bytes: Uint8Array }, number>
-  | LogEntry<'note', { readonly text: string }, number>;
+  LogEntry<'set', { readonly bytes: Uint8Array }, number> | LogEntry<'note', { readonly text: string }, number>;
 
 /**
  * Encodes each entry as its 16 bytes, so that the benchmark measures consensus instead of JSON. The frozen state is a number, which is

@@ -3,15 +3,7 @@ import type { Profiler, Session } from 'node:inspector/promises';
 import { type Load, type LoadResult, type Operation, runLoad } from './run-load.ts';
 
 export type OperationName =
-  | 'append'
-  | 'set'
-  | 'get'
-  | 'lock'
-  | 'watch'
-  | 'transaction'
-  | 'transfer'
-  | 'hotTransfer'
-  | 'query';
+  'append' | 'set' | 'get' | 'lock' | 'watch' | 'transaction' | 'transfer' | 'hotTransfer' | 'query';
 export type Operations = Readonly<Partial<Record<OperationName, Operation>>>;
 
 /** The 16 bytes of an entry or a value. */

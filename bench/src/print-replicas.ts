@@ -164,7 +164,7 @@ export async function pauseMs(writer: Writer, host: ChildProcess, signal: NodeJS
   await sleep(500);
   let longestMs = 0;
   let writesLeft = 20;
-  for (host.kill(signal); writesLeft > 0; ) {
+  for (host.kill(signal); writesLeft > 0;) {
     const startedAt = performance.now();
     await writer.maps.m.set('key', 1);
     longestMs = Math.max(longestMs, performance.now() - startedAt);

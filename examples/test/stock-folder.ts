@@ -48,7 +48,7 @@ export async function changedProgram(t: ExecutionContext, page: string, heading:
   await symlink(modules, join(folder, 'node_modules'));
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   await writeFile(join(folder, 'stock.ts'), program);
-  const options = ['--module', 'nodenext', '--target', 'es2023', '--types', 'node', 'stock.ts'];
+  const options = ['--module', 'nodenext', '--target', 'esnext', '--types', 'node', 'stock.ts'];
   await promisify(execFile)(join(modules, '.bin/tsc'), options, { cwd: folder });
   return await readFile(join(folder, 'stock.js'), 'utf8');
 }

@@ -49,7 +49,7 @@ function matchingTests([folder, ...files], hint, isVerifying = false) {
     async detect(sandbox) {
       const patterns = files.map((file) => `test/${file}.test.ts`);
       // Concurrent tests would all run to their end, or for ever, although one has already failed.
-      const ava = ['node_modules/ava/entrypoints/cli.mjs', '--tap', '--fail-fast', '--serial', ...config, ...patterns];
+      const ava = ['node_modules/ava/entrypoints/cli.js', '--tap', '--fail-fast', '--serial', ...config, ...patterns];
       const args = hint === undefined ? ava : [...ava, `--match=*${hint}*`];
       const { code, output } = await sandbox.run(folder, args, { PAXAKOS_VERIFY: `${isVerifying}` });
       // AVA also fails if no title has the hint, as it happens if that test runs only in `verify`.

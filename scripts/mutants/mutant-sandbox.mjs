@@ -14,7 +14,7 @@ const scratch = new Set(['build', 'coverage', '.turbo']);
 function compiled(source) {
   const { code } = transformSync(source, {
     loader: 'ts',
-    target: 'es2023',
+    target: 'es2025',
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
   });
   return code.replace(/(from\s*|import\(\s*)(["'])(\.[^"']*)\.ts\2/g, '$1$2$3.js$2');

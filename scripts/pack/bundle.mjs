@@ -171,7 +171,7 @@ function writeCommonJsForwards(own, target) {
 
 /**
  * Writes the declarations for CommonJS. They forward to those of the ES module, because a class with private fields does not fit a copy
- * of its own declaration. Under `node16`, the compiler follows such an import but reports it, although Node.js 20.19 can require the module.
+ * of its own declaration. Under `node16`, the compiler follows such an import but reports it, although Node.js can require the module.
  */
 function writeCommonJsTypes(own, target) {
   // The directive suppresses that report (TS1479). A directive that expects an error would fail under `nodenext`, which reports none.

@@ -4,7 +4,7 @@ import { rolldown } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
 
 const minify = {
-  compress: { target: 'es2023', keepNames: { function: true, class: true } },
+  compress: { target: 'es2025', keepNames: { function: true, class: true } },
   mangle: { keepNames: true },
 };
 

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import { publicPackagesOf, root } from '../bootstrap.mjs';
 import { writeBundle } from './bundle.mjs';
 import { tarballNameOf } from './contents.mjs';
@@ -17,8 +17,8 @@ export function writeArchive(file, folder, options) {
   paths.sort((a, b) => (a < b ? -1 : 1));
   // To tar, a path that begins with @ is another archive.
   const escaped = paths.map((path) => path.replace(/^@/, './@'));
-  const settings = { sync: true, portable: true, mtime: new Date('2000-01-01'), onWriteEntry: ignoreUmask };
-  void create({ file, cwd: folder, ...settings, ...options }, escaped);
+  const settings = { portable: true, mtime: new Date('2000-01-01'), onWriteEntry: ignoreUmask };
+  createSync({ file, cwd: folder, ...settings, ...options }, escaped);
 }
 
 /** Writes the tarball of each public package into `destination`, or only those of `names`. Resolves to their paths. */

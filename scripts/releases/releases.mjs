@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { extract } from 'tar';
+import { extractSync } from 'tar';
 import { publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const releasesFolder = join(root, 'tests/releases');
@@ -43,10 +43,8 @@ export function copyDataProgram(from, to) {
 
 export function unpackArchive(file, folder, options) {
   mkdirSync(folder, { recursive: true });
-  // Brotli has no magic number, and `tar` guesses wrongly for some archives.
-  const brotli = file.endsWith('.br');
   // The segments of a log are mostly zeros, so `tar` would take a recorded directory for an attack.
-  void extract({ file, cwd: folder, sync: true, brotli, maxDecompressionRatio: Number.POSITIVE_INFINITY, ...options });
+  extractSync({ file, cwd: folder, maxDecompressionRatio: Number.POSITIVE_INFINITY, ...options });
 }
 
 /** Links the dependencies of a package on other projects from the workspace into the folder of a program. */

@@ -11,7 +11,6 @@
  * @property {string} [program] The name of the program.
  * @property {string} [compiles] The name of a program that must compile beside the package, which keeps its own version of the library.
  * @property {string[]} [beside] Further packages that this version needs.
- * @property {string} [node] The version of Node.js, if the library does not run on Node.js 20.
  */
 
 /**
@@ -74,7 +73,7 @@ export const libraries = [
   },
   {
     name: 'zod',
-    versions: split('3.24.0 3.24.4 3.25.76 4.0.0 4.0.17 4.1.13 4.2.1 4.3.6 4.4.3 4.5.4 4.6.7 4.7.0 4.7.2'),
+    versions: split('3.24.0 3.24.4 3.25.76 4.0.0 4.0.17 4.1.13 4.2.1 4.3.6 4.4.3 4.5.4 4.6.7 4.7.0 4.7.3'),
     checkOf: () => ({ program: 'zod-user.mjs' }),
   },
   {
@@ -114,14 +113,13 @@ export const libraries = [
   },
   {
     name: 'keyv',
-    versions: split('5.0.0 5.0.3 5.1.3 5.2.3 5.3.4 5.4.0 5.5.5 5.6.0 6.1.0 6.2.0'),
-    inCi: '6.2.0',
-    checkOf: (version) =>
-      majorOf(version) > 5 ? { program: 'keyv-6-user.mjs', node: '24.23.0' } : { program: 'keyv-5-user.mjs' },
+    versions: split('5.0.0 5.0.3 5.1.3 5.2.3 5.3.4 5.4.0 5.5.5 5.6.0 6.1.0 6.2.0 6.3.0'),
+    inCi: '6.3.0',
+    checkOf: (version) => (majorOf(version) > 5 ? { program: 'keyv-6-user.mjs' } : { program: 'keyv-5-user.mjs' }),
   },
   {
     name: 'cache-manager',
-    versions: split('7.2.9'),
+    versions: split('7.2.9 7.2.12'),
     checkOf: () => ({ program: 'cache-manager-user.mjs', beside: ['keyv@5'] }),
   },
 ];

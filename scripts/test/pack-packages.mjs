@@ -1,7 +1,7 @@
 // Packs the public packages, and installs them in an empty folder, as a user does.
 import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { extract } from 'tar';
+import { extractSync } from 'tar';
 import { binPath, root } from '../bootstrap.mjs';
 import { tarballNameOf } from '../pack/contents.mjs';
 import { packedOnce } from './packed-once.mjs';
@@ -16,7 +16,7 @@ export function link(target, path) {
 function unpack({ folder, manifest }, tarball, consumer, own) {
   const target = join(consumer, 'node_modules', manifest.name);
   mkdirSync(target, { recursive: true });
-  extract({ file: tarball, cwd: target, strip: 1, sync: true });
+  extractSync({ file: tarball, cwd: target, strip: 1 });
   const foreignPeers = Object.keys(manifest.peerDependencies ?? {}).filter((name) => !/^@?paxakos\b/.test(name));
   for (const name of [...Object.keys(manifest.dependencies ?? {}), ...foreignPeers]) {
     if (!own.has(name)) link(join(folder, 'node_modules', name), join(target, 'node_modules', name));

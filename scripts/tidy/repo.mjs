@@ -13,7 +13,7 @@ const sound = {
   license: 'Apache-2.0',
   type: 'module',
   sideEffects: false,
-  engines: { node: '>=20.19' },
+  engines: { node: '>=26' },
   exports: { '.': { types: './dist/index.d.ts', default: './dist/index.js' }, './package.json': './package.json' },
   files: ['dist'],
   publishConfig: { access: 'public' },
@@ -28,7 +28,7 @@ function* manifestProblems(_path, text) {
   if (manifest.type !== 'module') yield ': type is not module';
   if (manifest.license !== 'Apache-2.0') yield ': license is not Apache-2.0';
   if (manifest.sideEffects !== false) yield ': sideEffects is not false';
-  if (manifest.engines?.node !== '>=20.19') yield ': engines.node is not >=20.19';
+  if (manifest.engines?.node !== '>=26') yield ': engines.node is not >=26';
   if (manifest.publishConfig?.access !== 'public') yield ': publishConfig.access is not public';
   if (!files.includes('dist')) yield ': files lacks dist';
   if (files.includes('src')) yield ': files contains src';

@@ -1,7 +1,7 @@
 // Lists the tasks of `npm run verify`.
 import { createReadStream, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureNewestTools, ensureNode, root } from '../bootstrap.mjs';
+import { ensureNewestNpm, ensureNode, root } from '../bootstrap.mjs';
 import { isMerged, runStep, slowTiers, stepsOf } from '../test-steps.mjs';
 import { formatFailure, readResults } from '../totals.mjs';
 import { everything, inputsOfTests } from './inputs.mjs';
@@ -10,11 +10,10 @@ import { programTask } from './program-task.mjs';
 /** @import { Stage, Task } from './verification.mjs' */
 /** @import { Step } from '../test-steps.mjs' */
 
-/** The first tier runs on each of these. CI runs the slow tiers on the oldest Node.js, so here they run only on the newest. */
+/** The first tier runs on each of these. CI runs the slow tiers with the npm of its Node.js, so here they run with the newest. */
 const runtimes = {
   'this Node.js': () => [],
-  'Node.js 24': async () => [await ensureNode('24.23.0')],
-  'the newest Node.js': ensureNewestTools,
+  'the oldest Node.js': async () => [await ensureNode('26.0.0')],
 };
 
 /** The folders whose tests have compiled in this run. The next file of a slow tier need not compile them again. */
@@ -61,7 +60,7 @@ export function stagesOf(mergedFolder) {
       const single = { ...step, files: [file] };
       const args = isStrict(single) ? [file, '--serial'] : [file];
       const options = { workspace: isMerged(step) ? mergedFolder : root, args };
-      return testTask(`${step.folder}/${file}`, single, async () => ({ ...options, bins: await ensureNewestTools() }));
+      return testTask(`${step.folder}/${file}`, single, async () => ({ ...options, bins: await ensureNewestNpm() }));
     }),
   );
   return [

@@ -33,7 +33,7 @@ const warmUpMsOf = ({ warmUpMs, target }: Row): number => warmUpMs ?? (target ==
 /** Repeats turns until their code is warm. A figure is the time of one operation, so it tells how many a turn has made. */
 async function warm(turn: Turn, msMax: number): Promise<void> {
   const until = performance.now() + msMax;
-  for (let operations = 0; operations < warmUpOperations && performance.now() < until; )
+  for (let operations = 0; operations < warmUpOperations && performance.now() < until;)
     operations += turnMs / (await turn(turnMs));
 }
 

@@ -20,7 +20,7 @@ function holder(t: ExecutionContext, ...args: string[]) {
     return exit;
   };
   t.teardown(() => end('SIGKILL').then(() => {}));
-  return { end, line: async (): Promise<string> => (await lines.next()).value };
+  return { end, line: async (): Promise<string> => (await lines.next()).value as string };
 }
 
 test('locks: a member gets its lock again at once after each SIGKILL, and after the SIGUSR2 of nodemon', async (t) => {

@@ -384,8 +384,7 @@ export type StreamLine = ({ readonly type: 'alive' } & Freshness) | ({ readonly 
 
 /** A line of `/api/map/watch`. A deleted key has no `value`. */
 export type WatchLine =
-  | StreamLine
-  | { readonly type: 'change'; readonly key: string; readonly value?: unknown; readonly version: number };
+  StreamLine | { readonly type: 'change'; readonly key: string; readonly value?: unknown; readonly version: number };
 
 /**
  * A line of the stream of `/api/locks/hold`. `released` is the last line. If the stream ends in any other way, the lock is lost, unless it was

@@ -1,4 +1,4 @@
-import { type Cipher, createCipheriv, createHash, createSecretKey, hkdfSync, type KeyObject } from 'node:crypto';
+import { type Cipheriv, createCipheriv, createHash, createSecretKey, hkdfSync, type KeyObject } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
 
 /** The length of a session's id: 12 random bytes, and 4 bytes that only a holder of the key can compute from them. */
@@ -21,7 +21,7 @@ export class SharedKey {
   readonly owner: NodeId | undefined;
   readonly #secret: KeyObject;
   readonly #scope: Uint8Array;
-  readonly #mac: Cipher;
+  readonly #mac: Cipheriv;
   readonly #derived = new Map<string, KeyObject>();
 
   constructor(secret: KeyObject, scope: string, owner?: NodeId) {

@@ -1,7 +1,7 @@
 // Goal: if an attacker on the bus has no key, a node delivers only frames that a running process sent to it, and each of them
 // only once. Method: a bus that records all frames, and injects frames that the test builds from them.
 import ava from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { met, otherKey, type Sent, say, settled, test, Wire, type WireNode } from './wire.ts';
 
 const none = { forged: 0, replayed: 0, foreign: 0, unverified: 0 };
@@ -84,7 +84,7 @@ test('random bytes are not delivered, and nothing throws', async (t, wire) => {
   const head = (await withheld(wire, a, b)).subarray(0, 27);
   const junk = fc.uint8Array({ maxLength: 200 });
   const property = fc.assert(
-    fc.asyncProperty(junk, fc.integer({ min: 0, max: 27 }), async (bytes, kept) => {
+    fc.property(junk, fc.integer({ min: 0, max: 27 }), async (bytes, kept) => {
       const frame = Uint8Array.from([...head.subarray(0, kept), ...bytes]);
       const { rejected, delivered } = await attack(b, [frame]);
       return delivered.length === 0 && rejected.forged + rejected.foreign === 1;

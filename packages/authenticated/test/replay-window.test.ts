@@ -1,12 +1,12 @@
 // Goal: the window accepts the number of each frame only once. Method: compare the window with a set that forgets nothing, for
 // random numbers that are close to each other.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ReplayWindow, windowSize } from '../src/replay-window.ts';
 
-test('ReplayWindow: accepts each number once, in any order, unless the number is too old for the window', (t) => {
+test('ReplayWindow: accepts each number once, in any order, unless the number is too old for the window', async (t) => {
   const jumps = fc.array(fc.oneof(fc.integer({ min: -9_000, max: 300 }), fc.integer({ min: 1, max: 20_000 })));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 40 }), jumps, (floor, steps) => {
       const window = new ReplayWindow(floor);
       const seen = new Set<number>();

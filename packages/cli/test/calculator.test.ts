@@ -1,7 +1,7 @@
 // Goal: the calculator, which is the state of the demonstration, is deterministic, applies each operation only once, and is the same
 // after freezing and thawing.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Calculator } from '../src/demo/calculator/calculator.ts';
 import { calculatorCodec } from '../src/demo/calculator/calculator-codec.ts';
 import { type CalculatorOperation, calculate, operationTypes } from '../src/demo/calculator/calculator-operation.ts';
@@ -66,16 +66,16 @@ test('calculator: refuses a division by zero and an overflow, and keeps its valu
   ]);
 });
 
-test('calculate: never returns negative zero or a value that is not finite', (t) => {
+test('calculate: never returns negative zero or a value that is not finite', async (t) => {
   const check = (type: CalculatorOperation['type'], before: number, operand: number) => {
     const { value, refused } = calculate(type, before, operand);
     if (refused === undefined) t.true(Number.isFinite(value) && !Object.is(value, -0));
   };
-  fc.assert(fc.property(fc.constantFrom(...operationTypes), fc.double(), fc.double(), check));
+  await fc.assert(fc.property(fc.constantFrom(...operationTypes), fc.double(), fc.double(), check));
 });
 
-test('calculator: behaves the same after freezing and thawing, and freezes to the same bytes', (t) => {
-  fc.assert(
+test('calculator: behaves the same after freezing and thawing, and freezes to the same bytes', async (t) => {
+  await fc.assert(
     fc.property(operations, operations, fc.integer({ min: 1, max: 20 }), (before, after, rememberedMax) => {
       const plain = new Calculator(undefined, rememberedMax);
       let round = 0;

@@ -144,7 +144,8 @@ export class ReferenceStorage implements Storage {
     this.#count += records.length;
     const flushed = this.#flush();
     if (this.#has('resolvesEarly')) return Promise.resolve();
-    if (this.#has('resolvesOutOfOrder') && this.#count % 2 === 0) return flushed.then(() => new Promise(setImmediate));
+    if (this.#has('resolvesOutOfOrder') && this.#count % 2 === 0)
+      return flushed.then(() => new Promise((resolve) => setImmediate(resolve)));
     return flushed;
   }
 
@@ -171,7 +172,7 @@ export class ReferenceStorage implements Storage {
     const bytes = new Uint8Array(Buffer.concat(chunks));
     let position = given;
     await this.#flush();
-    await new Promise(setImmediate);
+    await new Promise((resolve) => setImmediate(resolve));
     if (this.#has('snapshotTakesLater')) position = this.#count;
     if (this.#has('snapshotTakesNothing')) position = 0;
     const place = this.#place;

@@ -79,7 +79,7 @@ test('maps: the transactions of several clients are atomic, even if one key name
     [1, 2, 3, 4, 5, 6, 7, 8, 9],
   );
   const endless = all[0]?.maps.transaction(({ stock }) => {
-    for (let key = 0; stock.get(`${key}`) === undefined; ) key += 1;
+    for (let key = 0; stock.get(`${key}`) === undefined;) key += 1;
   });
   await t.throwsAsync(clock.run(endless as Promise<void>), { message: /reads too many keys/ });
 });

@@ -1,5 +1,4 @@
 // Goal: on members and clients, a call that waits for its own caller is reported, and passes only if it asks to and may.
-import { executionAsyncId } from 'node:async_hooks';
 import test from 'ava';
 import type { Lock } from '../src/locks/locks-api.ts';
 import { kinds, lockUser } from './lock-user.ts';
@@ -121,19 +120,3 @@ for (const kind of kinds) {
     t.regex(troubles[0]?.reason ?? '', /election "cron"/);
   });
 }
-
-test.serial('locks: promises are not tracked once no function holds a lock, even while a job runs', async (t) => {
-  const { cluster, locks, elections } = await lockUser('member');
-  // Node.js gives the continuation of a promise an id only while it tracks promises.
-  const isTracked = async (): Promise<boolean> => {
-    await new Promise((resolve) => setImmediate(resolve));
-    await Promise.resolve();
-    const id = executionAsyncId();
-    await Promise.resolve();
-    return id !== executionAsyncId();
-  };
-  void elections.run('cron', () => new Promise(() => {}));
-  await cluster.clock.run(locks.using('x', () => {}));
-  await cluster.clock.pass(100);
-  t.false(await isTracked());
-});

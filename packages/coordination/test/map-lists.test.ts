@@ -1,7 +1,7 @@
 // Goal: ranges in both directions and `getMany` agree with a sorted array, also inside a transaction, and no phantom gets past a commit.
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KeyBounds } from '../src/index.ts';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
@@ -31,11 +31,11 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     const cluster = await startedCluster();
     const { clock } = cluster;
     const maps = await mapsOf(cluster);
-    const keys = new Set(fc.sample(text(1), { numRuns: 1_500, seed: 1 }));
+    const keys = new Set(await fc.sample(text(1), { numRuns: 1_500, seed: 1 }));
     // These values spread the keys over many pages.
     await clock.run(Promise.all([...keys].map((key) => maps.config.set(key, key.padEnd(300)))));
     const changes = fc.array(fc.tuple(text(1), fc.boolean()), { maxLength: 12 });
-    for (const [range, own] of fc.sample(fc.tuple(bounds, changes), { numRuns: 150, seed: 2 })) {
+    for (const [range, own] of await fc.sample(fc.tuple(bounds, changes), { numRuns: 150, seed: 2 })) {
       t.deepEqual(keysOf(await clock.run(maps.config.entries(range))), select(keys, range), JSON.stringify(range));
       const first = select(keys, range).slice(0, own.length % 3);
       const all = [...own, ...first.map((key) => [key, false] as const)];

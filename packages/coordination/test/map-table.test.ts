@@ -2,7 +2,7 @@
 // its frozen form at random moments.
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
 import type { MapChange, MapEntry, MapOutcome } from '../src/state/entries/map-entry.ts';
 import type { FrozenMaps } from '../src/state/table/frozen-maps.ts';
@@ -78,9 +78,9 @@ const malformed = fc.oneof(
   fc.constant({ type: 'map/expire', keys: Array(1_025).fill({ map: 'm', key: 'k', version: 1 }) }),
 );
 
-test('MapTable: behaves like the model, no matter when it is frozen and restored', (t) => {
+test('MapTable: behaves like the model, no matter when it is frozen and restored', async (t) => {
   const step = fc.record({ entry: fc.oneof({ weight: 5, arbitrary: transaction }, expiry), isRestored: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const model = new Model();
       let table = new MapTable();
@@ -103,8 +103,8 @@ test('MapTable: behaves like the model, no matter when it is frozen and restored
   );
 });
 
-test('MapTable: malformed entries change nothing', (t) => {
-  fc.assert(
+test('MapTable: malformed entries change nothing', async (t) => {
+  await fc.assert(
     fc.property(fc.array(transaction, { maxLength: 10 }), malformed, (transactions, entry) => {
       const table = new MapTable();
       for (const each of transactions) apply(table, each);
@@ -165,8 +165,8 @@ test('MapTable: refuses to restore an unknown format', (t) => {
   t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 99 as never }), { code: 'PAXAKOS_INVALID' });
 });
 
-test('MapTable: a batch has the effect and the outcomes of its transactions, and no bytes make it throw', (t) => {
-  fc.assert(
+test('MapTable: a batch has the effect and the outcomes of its transactions, and no bytes make it throw', async (t) => {
+  await fc.assert(
     fc.property(
       fc.array(transaction, { maxLength: 20 }),
       fc.array(fc.nat(5), { maxLength: 12 }),
@@ -184,13 +184,13 @@ test('MapTable: a batch has the effect and the outcomes of its transactions, and
   });
 });
 
-test('MapTable: refuses to continue a watch exactly if it has forgotten a selected change', (t) => {
+test('MapTable: refuses to continue a watch exactly if it has forgotten a selected change', async (t) => {
   const operation = fc.record({
     key: fc.constantFrom('a/1', 'a/2', 'b'),
     length: fc.constantFrom(undefined, 1, 2 ** 20, 2 ** 20),
   });
   const large = bytes(2 ** 20);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 20, maxLength: 40 }), (operations) => {
       let table = new MapTable();
       const model = new Model();

@@ -1,7 +1,7 @@
 // Goal: a member keeps the bytes of a client only if they decode to plain data, and to the entry that it has allowed.
 import { type AnyLogEntry, jsonCodec, StateMap } from '@paxakos/core';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EntryContent } from '../src/member/entry-content.ts';
 
 const entryOf = (value: unknown) => ({ id: 'x', type: 'put', value }) as AnyLogEntry;
@@ -9,7 +9,7 @@ const contentOf = (entry: AnyLogEntry, bytes = 1_000): EntryContent => new Entry
 const nested = (depth: number, wrap: (inner: unknown) => unknown): unknown =>
   depth === 0 ? 0 : wrap(nested(depth - 1, wrap));
 
-test('EntryContent: two JSON values have the same content exactly if they have the same text', (t) => {
+test('EntryContent: two JSON values have the same content exactly if they have the same text', async (t) => {
   const small = fc.letrec((tie) => ({
     value: fc.oneof(
       { maxDepth: 3 },
@@ -24,7 +24,7 @@ test('EntryContent: two JSON values have the same content exactly if they have t
     t.true(content.isIn(entryOf(jsonCodec.decode(payload))));
     t.is(content.isIn(entryOf(other)), payload.join() === otherPayload.join());
   };
-  fc.assert(fc.property(small, small, check), { numRuns: 2_000, seed: 1 });
+  await fc.assert(fc.property(small, small, check), { numRuns: 2_000, seed: 1 });
 });
 
 for (const [what, value] of Object.entries({

@@ -1,7 +1,7 @@
 // Goal: a `DueQueue` returns items in the order of their times, and soon removes items that are no longer wanted. Method: make
 // random calls, and compare the results with those of a simple list.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DueQueue } from '../src/due-queue.ts';
 
 const time = fc.integer({ min: 0, max: 30 });
@@ -11,7 +11,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ type: fc.constant('drop' as const), at: time }) },
 );
 
-test('DueQueue: take returns the earliest item that is still wanted, if it is due', (t) => {
+test('DueQueue: take returns the earliest item that is still wanted, if it is due', async (t) => {
   const alike = fc.property(fc.array(step, { minLength: 10, maxLength: 100 }), (steps) => {
     let wanted: { readonly at: number }[] = [];
     const queue = new DueQueue<{ readonly at: number }>((item) => wanted.includes(item));
@@ -30,7 +30,7 @@ test('DueQueue: take returns the earliest item that is still wanted, if it is du
       }
     }
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
 test('DueQueue: removes unwanted items early if they make up most of the queue', (t) => {

@@ -2,7 +2,7 @@
 // Method: random calls, compared with a simple model; a virtual clock.
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Outbox } from '../src/index.ts';
 
 function outboxOf(last = 0) {
@@ -14,7 +14,7 @@ function outboxOf(last = 0) {
   return { clock, own, polls, outbox };
 }
 
-test('Outbox: the floor is the first open request that the receiver remembers, and no id is used twice', (t) => {
+test('Outbox: the floor is the first open request that the receiver remembers, and no id is used twice', async (t) => {
   const steps = fc.array(fc.oneof(fc.boolean(), fc.integer({ min: 1, max: 20 })), { maxLength: 60 });
   const check = (taken: readonly (boolean | number)[], first: number): void => {
     const { outbox } = outboxOf(first);
@@ -31,7 +31,7 @@ test('Outbox: the floor is the first open request that the receiver remembers, a
       t.deepEqual([outbox.floor, outbox.last, [...outbox.open]], [floor, last, [...open]]);
     }
   };
-  fc.assert(fc.property(steps, fc.constantFrom(0, 2 ** 47), check), { numRuns: 200, seed: 1 });
+  await fc.assert(fc.property(steps, fc.constantFrom(0, 2 ** 47), check), { numRuns: 200, seed: 1 });
 });
 
 test('Outbox: polls once for any number of calls, and not after a cancellation', async (t) => {

@@ -3,7 +3,7 @@
 // Method: random calls, whose results are compared with a simple model.
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RequestTable } from '../src/request-table.ts';
 
 type Step =
@@ -19,8 +19,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ type: fc.constant('wait' as const), ms: fc.integer({ min: 1, max: 60 }) }),
 );
 
-test('H52: RequestTable: accepts a request at most once, and never after it was refused or forgotten', (t) => {
-  fc.assert(
+test('H52: RequestTable: accepts a request at most once, and never after it was refused or forgotten', async (t) => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), fc.integer({ min: 1, max: 6 }), (steps, requestsMax) => {
       const table = new RequestTable<string>(requestsMax, 50);
       const taken = new Set<number>();

@@ -6,7 +6,7 @@ import type { Member, RoundNum } from '@paxakos/core/contracts';
 import type { MemberChange } from '@paxakos/core/internal';
 import { Window } from '@paxakos/core/internal/protocol';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MembershipModel } from '../src/observe/membership-model.ts';
 
 function foundingOf(ids: string, concurrency: number) {
@@ -111,7 +111,7 @@ function take(step: Step, round: RoundNum, model: MembershipModel, window: Windo
   }
 }
 
-test("P9, P10 the model and core's window derive the same members, and the same voters for every round", (t) => {
+test("P9, P10 the model and core's window derive the same members, and the same voters for every round", async (t) => {
   const property = fc.property(fc.integer({ min: 1, max: 4 }), fc.array(steps, { maxLength: 40 }), (size, list) => {
     const founding = foundingOf('abcd'.slice(0, size), 2);
     const model = new MembershipModel(founding);
@@ -128,5 +128,5 @@ test("P9, P10 the model and core's window derive the same members, and the same 
         assert.deepEqual(model.voters[next], window.epochOf(next)?.incarnations, `round ${next}`);
     }
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 500 }));
 });

@@ -1,5 +1,4 @@
 import type { Storage } from '@paxakos/core/contracts';
-import { useNativeBytes } from '@paxakos/core/internal';
 import { hideFromGit } from './directory/git-ignore.ts';
 import { fileThreads } from './files/file-threads.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
@@ -40,7 +39,6 @@ export function fsStorage(
   const { directory, wait } = options;
   const checked = checkedOptions({ ...options, directory: directory instanceof URL ? directory.href : directory });
   if (wait !== undefined) checkWait(wait);
-  useNativeBytes(Buffer);
   const { expected, locate: find } = directoryLocator(checked.directory);
   const locate: typeof find = () => {
     fileThreads.prefersPool = false;

@@ -1,6 +1,5 @@
 // Opens the directory of a stopped service for the command line.
 import { type Storage, StorageError, type StoredLog } from '@paxakos/core/contracts';
-import { useNativeBytes } from '@paxakos/core/internal';
 import type { FileSystem } from './files/file-system.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { claimsIn } from './lock/claim-file.ts';
@@ -38,7 +37,6 @@ const readOnly: FileSystem = {
  * lock. Only the purpose `'change'` takes the lock.
  */
 export async function openStopped(directory: string, purpose: 'read' | 'change'): Promise<StoppedDirectory> {
-  useNativeBytes(Buffer);
   await refuseEarlyFormat(nodeFileSystem, directory);
   const files = purpose === 'read' ? readOnly : existingOnly;
   const storage = new StableStorage(files, { ...checkedOptions({ directory }), isCommand: true });

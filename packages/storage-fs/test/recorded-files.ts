@@ -140,7 +140,7 @@ function changed(names: Names, changes: readonly ((names: Names) => void)[]): Na
 function sectorsOf(position: number, bytes: Uint8Array): { at: number; bytes: Uint8Array }[] {
   const sectors: { at: number; bytes: Uint8Array }[] = [];
   const end = position + bytes.length;
-  for (let at = position; at < end; ) {
+  for (let at = position; at < end;) {
     const next = Math.min((Math.floor(at / sectorBytes) + 1) * sectorBytes, end);
     sectors.push({ at, bytes: bytes.subarray(at - position, next - position) });
     at = next;

@@ -168,7 +168,7 @@ test.serial('H100 a blocked event loop does not pass for a full pool, and starts
   t.timeout(60_000);
   const files = new FileThreads(true);
   t.is(await files.run(list, inPool), 'pool');
-  // The pool works while the loop is blocked, as by an `import()` of Node.js 24. It takes this task after that of the probe.
+  // The pool works while the loop is blocked, as by an `import()`. It takes this task after that of the probe.
   const later = new Uint8Array(8);
   const told = promisify(randomFill)(later);
   const block = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);

@@ -186,7 +186,7 @@ export class DatedMap<Value extends Dated> {
 
   /** Yields the live values, page by page. Each page has its own timeout, and the pages are not one consistent snapshot. */
   async *entries(prefix: string, expected?: string, earlier?: Promise<unknown>): AsyncGenerator<Found<Value>, void> {
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const range: { prefix: string; after: string } = { prefix, after };
       const items = await this.call(async (signal) => {
         await earlier;

@@ -43,7 +43,7 @@ async function startClient(t: ExecutionContext) {
   return { map: client.maps.one, unrestricted: node.maps.one, only };
 }
 
-/** Does what Keyv 6 does with a new store. That library needs a newer Node.js. */
+/** Does what Keyv 6 does with a new store. This package has Keyv 5, for the suite of Keyv. */
 function storeOfKeyv6(map: StoreMap) {
   const store = keyvStore(map, patient);
   Reflect.get(store, 'capabilities');

@@ -25,6 +25,7 @@ export const clientOptionNames: Readonly<Record<keyof ClientOptions, true>> = {
   reconnectJitter: true,
   reconnectJitterTLS: true,
   reconnectTimeWait: true,
+  reconnectToServer: true,
   resolve: true,
   servers: true,
   timeout: true,

@@ -31,7 +31,7 @@ export function guardReconnections(
     // Servers announce each other by IP address, but their certificates usually contain the name of the whole cluster. So for an announced server,
     // also accept the host name of the last connection.
     const names = gossiped && !isName && lastName !== undefined ? [lastName, hostname] : [hostname];
-    target.tlsName = serverNameOf(names[0] as string) ?? '';
+    Object.assign(target, { tlsName: serverNameOf(names[0] as string) ?? '' });
     try {
       await attempt(client, names, signal, async (options) => {
         Object.assign(protocol.options, options);

@@ -90,7 +90,7 @@ test('withSocketCleanup: an abort while the client has no error listener raises 
   await once(listener.listen(0, '127.0.0.1'), 'listening');
   const aborting = new AbortController();
   const failures: unknown[] = [];
-  // Only the signal must end this socket. Node.js 24 would announce it to the cleanup if it connected in the context of the work.
+  // Only the signal must end this socket. Node.js would announce it to the cleanup if it connected in the context of the work.
   const outside = AsyncLocalStorage.snapshot();
   const work = async (current: () => AbortSignal | undefined) => {
     const signal = current();

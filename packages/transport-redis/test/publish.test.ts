@@ -157,7 +157,7 @@ test.serial('a transport has two connections, and none after close', async (t) =
   await transport.open({ id: 'a' }, () => {}, 'main');
   t.is(await count(), 1 + 2);
   await transport.close();
-  for (const end = Date.now() + livenessMs; (await count()) > 1 && Date.now() < end; ) await delay(10);
+  for (const end = Date.now() + livenessMs; (await count()) > 1 && Date.now() < end;) await delay(10);
   t.is(await count(), 1);
 });
 

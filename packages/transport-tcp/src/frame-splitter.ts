@@ -45,7 +45,7 @@ export class FrameSplitter {
 
   /** Calls `onFrame` for each frame that this chunk completes. Returns false if a frame is too long. */
   add(chunk: Uint8Array): boolean {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (this.#lengthRead === lengthBytes) {
         at = this.#takeBody(chunk, at);
         continue;

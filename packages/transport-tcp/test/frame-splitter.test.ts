@@ -1,10 +1,10 @@
 // Goal: frames survive any division of the stream into chunks.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FrameQueue } from '../src/frame-queue.ts';
 import { FrameSplitter } from '../src/frame-splitter.ts';
 
-test('FrameSplitter: returns the frames of a queue in order, however the bytes are divided, and skips empty ones', (t) => {
+test('FrameSplitter: returns the frames of a queue in order, however the bytes are divided, and skips empty ones', async (t) => {
   const sizes = fc.array(fc.constantFrom(0, 1, 3, 255, 256, 16_383, 16_384, 70_000), { maxLength: 6 });
   const cuts = fc.array(fc.constantFrom(1, 2, 3, 5, 259, 65_536), { maxLength: 30 });
   const property = fc.property(sizes, cuts, (lengths, steps) => {
@@ -21,7 +21,7 @@ test('FrameSplitter: returns the frames of a queue in order, however the bytes a
     const expected = frames.filter(({ length }) => length > 0);
     return seen.length === expected.length && expected.every((frame, index) => frame.equals(seen[index] as Uint8Array));
   });
-  t.notThrows(() => fc.assert(property));
+  await t.notThrowsAsync(() => fc.assert(property));
 });
 
 test('FrameSplitter: refuses a frame that is too long before its bytes arrive', (t) => {

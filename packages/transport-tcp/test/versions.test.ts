@@ -21,7 +21,7 @@ function framed(t: ExecutionContext, socket: Socket) {
   t.teardown(() => socket.destroy());
   const frames: Buffer[] = [];
   const splitter = new FrameSplitter(1_024, (frame) => frames.push(Buffer.from(frame)));
-  socket.on('error', () => {}).on('data', (chunk) => splitter.add(chunk));
+  socket.on('error', () => {}).on('data', (chunk: Buffer) => splitter.add(chunk));
   return {
     write: (frame: Uint8Array) => socket.write(bytes(Uint8Array.of(0, 0, 0, frame.length), frame)),
     read: () => until(() => frames.length > 0).then(() => frames.shift() as Buffer),

@@ -15,7 +15,7 @@ const pauseMs = 4;
  * Otherwise, the thread that serves all sockets would wait forever.
  */
 export async function readEvents(events: Observer, onEvent: (event: Event) => void): Promise<void> {
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     const event = await events.receive().catch(() => undefined);
     if (event === undefined || event.type === 'end') return;
     onEvent(event);

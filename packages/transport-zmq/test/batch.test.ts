@@ -1,5 +1,5 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { batchBytesMax, batchFramesMax, pack, unpack } from '../src/batch.ts';
 import { SendQueue } from '../src/send-queue.ts';
 
@@ -15,8 +15,8 @@ function received(parts: readonly Uint8Array[]): { count: number; frames: Uint8A
   return { count, frames };
 }
 
-test('unpack: returns the frames that were packed', (t) => {
-  fc.assert(
+test('unpack: returns the frames that were packed', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 40 }), (frames) => {
       const { count, frames: out } = received(pack([...frames]));
       t.is(count, frames.length);
@@ -43,8 +43,8 @@ test('H67 unpack: delivers nothing from a malformed message, and does not throw'
   for (const parts of foreign) t.deepEqual(received(parts), { count: -1, frames: [] });
 });
 
-test('unpack: two random parts yield either nothing, or frames that add up to the whole second part', (t) => {
-  fc.assert(
+test('unpack: two random parts yield either nothing, or frames that add up to the whole second part', async (t) => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 24 }), fc.uint8Array({ maxLength: 64 }), (first, second) => {
       const { count, frames } = received([first, second]);
       if (count >= 0) t.deepEqual(Buffer.concat(frames), Buffer.from(second));
@@ -63,9 +63,9 @@ test('SendQueue: drops the oldest frames beyond its limits', (t) => {
   t.deepEqual(queue.take(), []);
 });
 
-test('SendQueue: stays within its limits, keeps the order of the frames, and counts what it drops', (t) => {
+test('SendQueue: stays within its limits, keeps the order of the frames, and counts what it drops', async (t) => {
   const step = fc.oneof(fc.integer({ min: 0, max: 40 }), fc.constant('take' as const));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const queue = new SendQueue(100, 8);
       const model: Uint8Array[] = [];

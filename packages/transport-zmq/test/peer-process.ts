@@ -36,7 +36,7 @@ if (mode === 'exit') {
   }
   await transport.close();
   process.send?.({ closed: true });
-  process.disconnect();
+  process.disconnect?.();
 } else {
   process.on('disconnect', () => process.exit());
 }

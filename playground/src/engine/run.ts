@@ -50,7 +50,7 @@ export class Run {
   async advanceTo(time: number): Promise<void> {
     const { scheduler } = this.#cluster.world;
     const until = Math.max(this.head, Math.min(Math.ceil(time), this.end));
-    for (let next = this.script[this.#performed]; next !== undefined && next.at <= until; ) {
+    for (let next = this.script[this.#performed]; next !== undefined && next.at <= until;) {
       await scheduler.runUntil(next.at);
       if (scheduler.isStopped) break;
       this.#cluster.perform(next.action);

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { cases, dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { ensureNewestTools, root } from '../../bootstrap.mjs';
+import { ensureNewestNpm, root } from '../../bootstrap.mjs';
 import { repositoryPaths } from '../../tidy/files.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { copyWorkingTree, UserProject, userEnvironment } from './user-project.mjs';
@@ -26,11 +26,11 @@ function leavePlaceholder(folder) {
 
 for (const [title, binsOf, settings, prepare] of cases(
   [
-    ['with npm 12', ensureNewestTools, []],
+    ['with npm 12', ensureNewestNpm, []],
     [`with ${unusual.join(', ')}`, ownNpm, unusual],
   ],
   [
-    ['with npm 12 and unusual settings', ensureNewestTools, unusual],
+    ['with npm 12 and unusual settings', ensureNewestNpm, unusual],
     ['after npm has left the placeholder of pnpm', ownNpm, [], leavePlaceholder],
   ],
 ))

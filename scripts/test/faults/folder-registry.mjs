@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { list } from 'tar';
+import { listSync } from 'tar';
 
 function manifestIn(file) {
   const chunks = [];
   const onReadEntry = (entry) => entry.on('data', (chunk) => chunks.push(chunk));
-  void list({ file, sync: true, onReadEntry }, ['package/package.json']);
+  listSync({ file, onReadEntry }, ['package/package.json']);
   return JSON.parse(Buffer.concat(chunks).toString());
 }
 

@@ -10,7 +10,7 @@ import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import { cases, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
-import { ensureNewestTools, root } from '../../bootstrap.mjs';
+import { ensureNewestNpm, root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
@@ -110,11 +110,8 @@ for (const [manager, source, install] of installs) {
     t.deepEqual(codeIn(project.folder), codeIn(application));
     t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
     project.write('report.ts', firstProgram());
-    await project.run(t, ...readmeCommands('npx tsc'));
-    t.deepEqual(
-      await runJob(project.folder, ['node', process.features.typescript ? 'report.ts' : 'report.js']),
-      cleanRun,
-    );
+    await project.run(t, ...readmeCommands('npx tsc --init', tutorialPage), 'npx tsc');
+    t.deepEqual(await runJob(project.folder, ['node', 'report.ts']), cleanRun);
     t.deepEqual(proxy.asked, []);
   });
 }
@@ -128,7 +125,7 @@ if (isVerifying)
 
 if (isVerifying)
   test.serial('npm 12: the commands of the README install the code from git, although it blocks scripts', async (t) => {
-    const bins = [...(await ensureNewestTools()), user.env.PATH];
+    const bins = [...(await ensureNewestNpm()), user.env.PATH];
     const env = { ...user.env, PATH: bins.join(delimiter) };
     const project = new UserProject(join(scratch, 'npm-12'), { ...user, env, manager: 'npm' });
     t.regex(await project.run(t, 'npm --version'), /^12\./m);
@@ -281,7 +278,7 @@ test.serial(
 /** This project has the test runners, and a copy of the `paxakos` in `application`. */
 const runners = projectOf('pnpm', 'runners');
 const runnerVersions =
-  'jest@30.5.2 @types/jest@30.0.0 @types/node@20.19.43 ts-jest@29.4.15 typescript@5.9.3 vitest@4.1.12';
+  'jest@30.5.2 @types/jest@30.0.0 @types/node@26.6.13 ts-jest@29.4.15 typescript@5.9.3 vitest@4.1.12';
 
 /** Runs test files with a runner. Fails unless `count` tests pass. */
 async function runTests(t, command, count, fake = 'never') {

@@ -8,7 +8,7 @@ import { basename, join } from 'node:path';
 import { dataFolder, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
-import { binPath, ensureNode, root } from '../../bootstrap.mjs';
+import { binPath, root } from '../../bootstrap.mjs';
 import { libraries, majorOf, minorOf, newestOf } from '../libraries.mjs';
 import { link } from '../pack-packages.mjs';
 import { publicPackages, succeeds } from '../workspace.mjs';
@@ -83,12 +83,11 @@ async function compileProgram(t, home, { folder, compiles }) {
   await succeeds(t, binPath('tsc'), [...flags, compiles], { cwd: home });
 }
 
-async function runProgram(t, home, { program, node }) {
+async function runProgram(t, home, { program }) {
   linkDependencies('packages/stores', home);
   link(join(root, 'packages/paxakos'), join(home, 'node_modules/paxakos'));
   copyPrograms(home, program, 'run-cases.mjs');
-  const command = node === undefined ? process.execPath : join(await ensureNode(node), 'node');
-  const output = await succeeds(t, command, [program, join(home, 'data')], { cwd: home, limitMs: 120_000 });
+  const output = await succeeds(t, process.execPath, [program, join(home, 'data')], { cwd: home, limitMs: 120_000 });
   t.log(/\d+ cases passed/.exec(output)[0]);
 }
 

@@ -52,7 +52,7 @@ for (const [name, { beside = [], foreign = [], test: title, prints }] of casesOf
     const program =
       title === undefined
         ? [`${basename(name)}.js`]
-        : ['node_modules/ava/entrypoints/cli.mjs', '--timeout=10m', `${title}.js`];
+        : ['node_modules/ava/entrypoints/cli.js', '--timeout=10m', `${title}.js`];
     t.regex(await succeeds(t, process.execPath, program, { cwd: folder }), prints);
   });
 }

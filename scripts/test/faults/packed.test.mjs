@@ -8,7 +8,7 @@ import { cases, isVerifying, skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { publint } from 'publint';
-import { list } from 'tar';
+import { listSync } from 'tar';
 import { binPath, root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { changedTarballs } from '../../releases/tarball-digests.mjs';
@@ -46,9 +46,8 @@ for (const { manifest } of publicPackages) {
 
   test(`${name}: the tarball contains only the expected files`, (t) => {
     const files = [];
-    list({
+    listSync({
       file: tarballs.get(name),
-      sync: true,
       onReadEntry: ({ path }) => files.push(path.replace(/^package\//, '')),
     });
     for (const file of ['package.json', 'README.md', 'LICENSE']) t.true(files.includes(file), `lacks ${file}`);

@@ -64,7 +64,7 @@ export async function followTutorial(t, project) {
   const samples = blocks.filter(({ sample }) => sample !== undefined);
   for (const { sample, text } of samples) project.write(sample, text);
   const names = samples.map(({ sample }) => sample).join(' ');
-  await project.run(t, `npx tsc --ignoreConfig --module nodenext --target es2023 --types node ${names}`);
+  await project.run(t, `npx tsc --ignoreConfig --module nodenext --target esnext --types node ${names}`);
 
   const terminals = new Map();
   const endAll = async () => {

@@ -149,7 +149,7 @@ if (isVerifying)
     renameSync(storage, `${storage}.old`);
     run('restore', `${storage}.backup`, '--yes');
     // The old member answers reads until it notices the loss of its directory, which can take a second. Then it releases its claim.
-    for (const end = Date.now() + livenessMs; held.equals(readFileSync(join(`${storage}.old`, claim))); ) {
+    for (const end = Date.now() + livenessMs; held.equals(readFileSync(join(`${storage}.old`, claim)));) {
       if (Date.now() > end) throw new Error('the old member keeps its claim');
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
     }

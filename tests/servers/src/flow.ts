@@ -24,7 +24,7 @@ export class Flow {
     this.#from = from;
     this.#to = to;
     this.#settings = settings;
-    from.on('data', (chunk) => this.#take(chunk));
+    from.on('data', (chunk: Buffer) => this.#take(chunk));
     from.on('close', () => clearTimeout(this.#timer));
     to.on('drain', () => this.update());
     this.update();

@@ -28,7 +28,7 @@ export class StarvationProbe {
   async #probe(file: string | undefined, delayMs: number): Promise<void> {
     const { signal } = this.#ending;
     for (let ms = delayMs + pauseMs; await sleep(ms, true, { signal }).catch(() => false); ms = pauseMs) {
-      for (const end = processorMs() + workMs; processorMs() < end; );
+      for (const end = processorMs() + workMs; processorMs() < end;);
       if (file !== undefined) await writeFile(file, 'probe', { flush: true });
       this.#periods.push(...this.#overdue());
       this.#probedAt = Date.now();

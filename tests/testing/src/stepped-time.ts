@@ -60,7 +60,7 @@ export abstract class SteppedTime {
   async until(isSo: () => boolean, limitMs = 60_000): Promise<void> {
     const limit = this.#now + limitMs;
     await flushMicrotasks();
-    for (let idle = 0; !isSo(); ) {
+    for (let idle = 0; !isSo();) {
       if (await this.#step(limit)) idle = 0;
       else if (idle < 20) {
         // No timer is left, but some work may still need a few turns of the event loop.

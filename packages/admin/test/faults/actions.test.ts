@@ -41,7 +41,7 @@ test('jobs: retry-all takes each failed job once, in batches, and passes one tha
 /** Repeats a request for all jobs until it is done. Resolves to the count of each batch. */
 async function changeAll(node: Awaited<ReturnType<typeof startAlone>>, verb: string, more: object): Promise<number[]> {
   const counts: number[] = [];
-  for (let after = ''; after !== null; ) {
+  for (let after = ''; after !== null;) {
     const { json } = await ask(node, `/api/jobs/${verb}-all`, { kind: 'mail', ...more, after });
     if (json.count === undefined) throw new Error(json.message);
     // A script may repeat the request only while `after` is truthy.

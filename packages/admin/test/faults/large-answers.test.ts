@@ -10,7 +10,7 @@ const namesUpTo = (length: number) => Array.from({ length }, (_, at) => String(a
 
 async function namesIn(t: ExecutionContext, node: AdminMember, path: string, list: string) {
   const names: string[] = [];
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const { bytes, json } = await ask(node, `${path}limit=10000&after=${names.at(-1) ?? ''}`);
     t.true(bytes.length < 1.1 * mebibyte, `${path} has a page of ${bytes.length} bytes`);
     names.push(...json[list].map(({ key, name }: Record<string, string>) => key ?? name));

@@ -36,7 +36,7 @@ export class InputFile {
   }
 
   protected *chunksAtOnce(bytesMax: number = chunkBytes): Generator<Uint8Array> {
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const chunk = new Uint8Array(bytesMax);
       const length = readSync(this.#descriptor, chunk, 0, bytesMax, position);
       if (length === 0) return;

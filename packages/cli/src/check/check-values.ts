@@ -32,7 +32,7 @@ export async function checkValues(maps: object, schemas: object): Promise<{ prob
 async function problemOf(name: string, map: ClusterMap, schema: Schema): Promise<string | undefined> {
   const first: string[] = [];
   let [count, refused] = [0, 0];
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const page: readonly KeyValue<unknown>[] = await map.entries({ after, limit: pageLength, consistency: 'stale' });
     for (const item of page) {
       const reason = await refusalOf(schema, item.value);

@@ -18,7 +18,7 @@ export async function* pagesOf<Answer extends Page>(
   lastOf: (page: Answer) => string | undefined,
   bound: 'after' | 'before' = 'after',
 ): AsyncGenerator<Answer> {
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const page = await client.get<Answer>(path, { ...fields, [bound]: after, limit: pageItems });
     yield page;
     after = lastOf(page);

@@ -47,7 +47,7 @@ async function printLog(given: StateArguments): Promise<void> {
   const client = await connect(given);
   const first = await client.get<LogAnswer>('/api/log', { from, limit });
   const entries = [...first.entries];
-  for (let last = entries.at(-1); last !== undefined && last.round < first.committed && entries.length < limit; ) {
+  for (let last = entries.at(-1); last !== undefined && last.round < first.committed && entries.length < limit;) {
     const page = await client.get<LogAnswer>('/api/log', { from: last.round + 1, limit });
     entries.push(...page.entries.slice(0, limit - entries.length));
     last = page.entries.at(-1);

@@ -5,7 +5,6 @@ import type { BusSetting } from './bus-setting.ts';
 import type { DataDirectory } from './data-directory.ts';
 import { type DemoView, formatCount, formatNumber, printable } from './demo-view.ts';
 import { FailoverBenchmark } from './failover-benchmark.ts';
-import { deferred } from './node/deferred.ts';
 import type { NodeProcess } from './node-process.ts';
 import { generatedOperations, type OperationSource, readOperations } from './operation-source.ts';
 import { ProcessGroup } from './process-group.ts';
@@ -68,7 +67,7 @@ const restartMs = 1_000;
 export class Demo {
   readonly #parts: DemoParts;
   readonly #group: ProcessGroup;
-  readonly #broken = deferred<never>();
+  readonly #broken = Promise.withResolvers<never>();
   #benchmark: FailoverBenchmark | undefined;
   #phase = 'starting';
   #invalid = 0;

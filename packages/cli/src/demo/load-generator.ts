@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../command-error.ts';
 import { type AnsweredOperation, AppendStream } from './append-stream.ts';
 import type { Answer } from './node/answer.ts';
-import { type Deferred, deferred } from './node/deferred.ts';
 import type { NodeProcess } from './node-process.ts';
 import type { NumberedOperation, OperationSource } from './operation-source.ts';
 import type { ProcessGroup } from './process-group.ts';
@@ -34,7 +33,7 @@ export class LoadGenerator {
   readonly #listener: LoadListener;
   readonly #inOrder: boolean;
   readonly #batches: AsyncIterator<readonly NumberedOperation[]>;
-  readonly #done: Deferred<void> = deferred();
+  readonly #done: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #streams = new Map<NodeProcess, AppendStream>();
   #again: NumberedOperation[] = [];
   #buffer: NumberedOperation[] = [];

@@ -7,7 +7,6 @@ import { DataDirectory } from './data-directory.ts';
 import { Demo, type DemoWork } from './demo.ts';
 import { DemoLock } from './demo-lock.ts';
 import { type DemoView, printable } from './demo-view.ts';
-import { deferred } from './node/deferred.ts';
 import { PlainView } from './plain-view.ts';
 import { TerminalView } from './terminal-view.ts';
 import { unusableData } from './unusable-data.ts';
@@ -64,7 +63,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     view,
     runId: randomBytes(4).toString('hex'),
   });
-  const interrupted = deferred<NodeJS.Signals>();
+  const interrupted = Promise.withResolvers<NodeJS.Signals>();
   let signals = 0;
   const onSignal = (signal: NodeJS.Signals): void => {
     signals += 1;

@@ -60,7 +60,7 @@ export class Hold {
 
   /** Renews the lock until it is lost, or `end` is called. If no renewal succeeds, the guard ends the command before the deadline. */
   async keep(): Promise<void> {
-    for (let isRenewed = true; this.lossReason === undefined && !this.#ended.signal.aborted; ) {
+    for (let isRenewed = true; this.lossReason === undefined && !this.#ended.signal.aborted;) {
       const stepMs = Math.max(retryMs, (this.deadline - machineNow()) / 8);
       if (isRenewed) await this.#pause(stepMs);
       isRenewed = await this.#attempt(Math.max(stepMs, this.#grant.ttlMs / 64));

@@ -60,7 +60,7 @@ export class ProcessTree {
     const all = runningProcesses();
     if (all === undefined) return undefined;
     const pids = new Set<number>();
-    for (let before = -1; pids.size > before; ) {
+    for (let before = -1; pids.size > before;) {
       before = pids.size;
       for (const { pid, parent, session } of all) {
         if (!this.#sessions.has(session) && !pids.has(parent)) continue;

@@ -36,7 +36,7 @@ class Campaign {
   readonly #progress: CampaignProgress;
   readonly #tally: Tally;
   readonly #interruption: AbortSignal;
-  /** Aborted when the time limit is reached. `AbortSignal.timeout` would not do: Node.js 20 may garbage-collect it inside `AbortSignal.any`. */
+  /** Aborted when the time limit is reached. */
   readonly #timeUp = new AbortController();
   /** Aborted when no further seed may start. */
   readonly #over: AbortSignal;

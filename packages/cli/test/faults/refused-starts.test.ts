@@ -93,7 +93,7 @@ for (const entrance of ['startNode', 'startReplica', 'serve'] as const) {
     const project = new Project(t);
     project.write('.env', '\ufeff# the disk\nPAXAKOS_DATA=disk\n');
     const flags = ['--env-file=.env'];
-    // Node.js 20 makes the mark a part of the variable's name, but newer releases skip it.
+    // Node.js 26.0 makes the mark a part of the variable's name, but newer releases skip it.
     const seen = execFileSync(process.execPath, [...flags, '-p', 'process.env.PAXAKOS_DATA'], {
       cwd: project.home,
       env: {},

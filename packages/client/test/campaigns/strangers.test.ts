@@ -12,7 +12,7 @@ import {
   type MemberMessage,
 } from '@paxakos/link/internal/wire';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ClientCluster, collect, startedCluster } from '../client-cluster.ts';
 
 /** Opens a process that sends to member a. It names the cluster only if `isPinned` is true. */
@@ -195,12 +195,12 @@ test('P14: a malformed query gets an error, and causes no error in the member', 
   t.deepEqual([cluster.events('a', 'hookError'), cluster.node('a').clients.requests], [[], 0]);
 });
 
-test('messages: decoding never throws, whatever the bytes are', (t) => {
+test('messages: decoding never throws, whatever the bytes are', async (t) => {
   const bytes = fc
     .array(fc.oneof(fc.nat(4), fc.nat(255)), { maxLength: 40 })
     .map((rest) => new Uint8Array([1, ...rest]));
   const decode = (each: Uint8Array): void => void [decodeClientMessage(each), decodeMemberMessage(each)];
-  t.notThrows(() => fc.assert(fc.property(bytes, decode), { numRuns: 2_000 }));
+  await t.notThrowsAsync(() => fc.assert(fc.property(bytes, decode), { numRuns: 2_000 }));
 });
 
 test('P16: a member refuses a lease entry of another version and a payload that is not an object, and keeps applying', async (t) => {

@@ -26,7 +26,7 @@ async function burst(harness: TransportHarness): Promise<void> {
 async function sustained(harness: TransportHarness): Promise<void> {
   const [a, b, c] = await harness.openAll('a', 'b', 'c');
   const start = Date.now();
-  for (let sent = 0; sent < 10_000; ) {
+  for (let sent = 0; sent < 10_000;) {
     const due = Math.min(10_000, (Date.now() - start) * 10);
     for (; sent < due; sent += 1) a.transport.send([b.info, c.info], bytesOf(100, sent + 1));
     await pause(2);

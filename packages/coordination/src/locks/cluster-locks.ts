@@ -38,7 +38,7 @@ export class ClusterLocks extends LeaseLocks implements Locks {
     checkText('list.after', after, 0);
     checkedInteger('list.limit', limit, 1, Number.MAX_SAFE_INTEGER);
     const locks: LockStatus[] = [];
-    for (let hasMore = true; hasMore && locks.length < limit; ) {
+    for (let hasMore = true; hasMore && locks.length < limit;) {
       const request = { prefix, after: locks.at(-1)?.name ?? after, limit: limit - locks.length };
       const { value: page } = await this.#link.query<LockPage>('locks/list', request, { mode: 'linearizable', signal });
       locks.push(...page.locks);

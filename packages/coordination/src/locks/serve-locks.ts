@@ -129,7 +129,7 @@ function listService(clock: Clock): ClientService {
       const { prefix, limit } = checked(request);
       const accessesOf = ({ name }: LockStatus) =>
         (['listLocks', 'readLock'] as const).map((operation) => ({ operation, name }));
-      for (let page = answer as LockPage; ; ) {
+      for (let page = answer as LockPage; ;) {
         const locks = await shown({ operation: 'listLocks', name: prefix }, page.locks, accessesOf);
         const after = page.locks.at(-1)?.name;
         if (locks.length > 0 || !page.hasMore || after === undefined)

@@ -72,7 +72,7 @@ export class Roster {
 
   #place(id: string): void {
     let at = 0;
-    for (let end = this.#sorted.length; at < end; ) {
+    for (let end = this.#sorted.length; at < end;) {
       const middle = (at + end) >>> 1;
       if ((this.#sorted[middle] as PresenceEntry).id < id) at = middle + 1;
       else end = middle;

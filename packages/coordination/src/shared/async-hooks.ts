@@ -2,7 +2,6 @@
 export interface AsyncContext<Store> {
   getStore(): Store | undefined;
   run<Result>(store: Store, fn: () => Result): Result;
-  disable(): void;
 }
 
 /** The async context in which this object was created. */

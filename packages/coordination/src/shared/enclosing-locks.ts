@@ -32,8 +32,6 @@ function loadContext(): AsyncContext<readonly EnclosingLock[]> | undefined {
 }
 
 const context = /* @__PURE__ */ loadContext();
-/** The number of functions that hold locks in this process. */
-let running = 0;
 
 /** False if the runtime cannot tell which function has made a call. */
 export const hasAsyncContext: boolean = context !== undefined;
@@ -74,14 +72,10 @@ export async function runEnclosed<Result>(
   if (context === undefined) return fn(lock);
   const enclosing = { owner, lock, limit, run, isRunning: true };
   traced.add(lock);
-  running += 1;
   try {
     // Await inside the context, because `await` is what starts a lazy thenable, such as a query builder.
     return await context.run([...enclosingLocks(), enclosing], async () => await fn(lock));
   } finally {
     enclosing.isRunning = false;
-    running -= 1;
-    // Disable the async context while no function holds a lock. Before Node.js 24, an enabled context slows down every promise of the process.
-    if (running === 0) context.disable();
   }
 }

@@ -28,8 +28,7 @@ export interface ProposalSeen<E extends AnyLogEntry> {
 export type CandidateVote = { readonly vote: 'yea' } | { readonly vote: 'abstain'; readonly data?: unknown };
 /** A vote on a proposal. `data` is sent to the leader. For a nay, it appears in the leader's `NoQuorumError.rejections`. */
 export type ProposalVote =
-  | { readonly vote: 'yea'; readonly data?: unknown }
-  | { readonly vote: 'nay'; readonly data?: unknown };
+  { readonly vote: 'yea'; readonly data?: unknown } | { readonly vote: 'nay'; readonly data?: unknown };
 
 /**
  * Lets the application take part in its node's votes. Each hook must return synchronously. The node's codec encodes the `data` of a vote.

@@ -141,7 +141,7 @@ export class SectionReader {
       return first.subarray(0, length);
     }
     const bytes = new Uint8Array(length);
-    for (let filled = 0; filled < length; ) {
+    for (let filled = 0; filled < length;) {
       const chunk = this.#chunks.shift() as Uint8Array;
       const part = chunk.subarray(0, length - filled);
       bytes.set(part, filled);

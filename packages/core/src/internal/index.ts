@@ -1,6 +1,5 @@
 /** Code that the packages of paxakos share. It can change in any release. */
 
-export { useNativeBytes } from '../bytes/base64.ts';
 export { binaryCodecOf, decodeWith } from '../bytes/binary-codec.ts';
 export { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
 export { useNativeCrc32 } from '../bytes/crc32.ts';

@@ -34,7 +34,7 @@ export function* findMaps(frozen: unknown, readByState: MapReads): Generator<voi
   const [found, seen, computed] = [[] as FoundMap[], new Set<object>(), [] as [object, string][]];
   const open: [object, string][] = [[[frozen], '']];
   // The results of getters and `toJSON` come last, breadth first. They can be endless, so their number is limited. So is the size of a `Set`.
-  for (let [count, taken, takenMax] = [0, 0, 0]; seen.size < 2 ** 24; ) {
+  for (let [count, taken, takenMax] = [0, 0, 0]; seen.size < 2 ** 24;) {
     if (taken === 0) takenMax = 2 * computed.length + 50_000;
     const [value, path = ''] = open.pop() ?? (taken < takenMax ? computed[taken++] : undefined) ?? [];
     if (value === undefined) break;

@@ -74,7 +74,7 @@ export class RecordBlocks {
     const at = position % blockBytes;
     const end = at + readLength(block, at);
     let key = '';
-    for (let from = at + headerBytes; from < end; ) {
+    for (let from = at + headerBytes; from < end;) {
       const units: number[] = [];
       for (; from < end && units.length < unitsPerCall; from += 2) units.push(readUnit(block, from));
       key += String.fromCharCode(...units);

@@ -19,7 +19,7 @@ async function narrowLink() {
     for (const { frame } of from.wire.sent.splice(0)) receiver.wire.deliver(frame);
   };
   const run = (count: number, lostName = -1): void => {
-    for (const end = steps + count; steps < end; ) {
+    for (const end = steps + count; steps < end;) {
       for (const { frame } of receiver.wire.sent.splice(0)) sender.wire.deliver(frame);
       for (const { frame } of sender.wire.sent.splice(0)) if (frame[1_000] !== lostName) parts.push(frame);
       clock.advance(200);

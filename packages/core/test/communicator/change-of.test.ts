@@ -1,7 +1,7 @@
 // A system entry describes a change, such as a new member, in a payload. Every version of the library must read this payload in
 // the same way.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
 import { entryFrom, makeEntry } from '../../src/formats/entry.ts';
 import { changeOf, memberChangeEntry, noopEntry, rejoinEntry } from '../../src/formats/system-entries.ts';
@@ -26,13 +26,13 @@ test('H41: the bytes of system entries never change', (t) => {
     t.is(hex(memberChangeEntry(change, id).bytes), `0103${head}${payload}`, change.type);
 });
 
-test('changeOf: returns the change that a rejoin entry or a members entry describes', (t) => {
-  fc.assert(
+test('changeOf: returns the change that a rejoin entry or a members entry describes', async (t) => {
+  await fc.assert(
     fc.property(nodeId, incarnation, committed, (node, incarnation, since) =>
       t.deepEqual(changeOf(rejoinEntry({ node, incarnation, since })), { node, incarnation, since }),
     ),
   );
-  fc.assert(fc.property(memberChange, (change) => t.deepEqual(changeOf(memberChangeEntry(change, id)), change)));
+  await fc.assert(fc.property(memberChange, (change) => t.deepEqual(changeOf(memberChangeEntry(change, id)), change)));
 });
 
 test('changeOf: returns undefined for other entries and malformed payloads', (t) => {

@@ -1,13 +1,13 @@
 // An entry is stored in one block of bytes. The block is created once, and is read without being copied.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
 import { applicationEntry, entryFrom, makeEntry, payloadOf, typeOf, withTicket } from '../../src/formats/entry.ts';
 import { noopEntry } from '../../src/formats/system-entries.ts';
 import { entry } from './arbitraries.ts';
 
-test('entryFrom: returns an entry that uses the given bytes without copying them', (t) => {
-  fc.assert(
+test('entryFrom: returns an entry that uses the given bytes without copying them', async (t) => {
+  await fc.assert(
     fc.property(entry, (entry) => {
       const read = entryFrom(entry.bytes);
       t.deepEqual(read, entry);
@@ -44,13 +44,13 @@ test('H67: entryFrom: refuses malformed bytes and unknown versions', (t) => {
   t.throws(() => makeEntry('application', new Uint8Array(256), new Uint8Array(0)), { instanceOf: RangeError });
 });
 
-test('withTicket: returns the entry that has had this ticket from the start, and leaves the original as it is', (t) => {
+test('withTicket: returns the entry that has had this ticket from the start, and leaves the original as it is', async (t) => {
   const ticket = fc
     .record({ since: fc.maxSafeNat(), number: fc.integer({ min: 1 }) })
     .map((numbers) => ({ ...numbers, session: 'ab'.repeat(16), settled: 0, keepsOutcome: false }));
   // The sizes lie on both sides of the limit for entries that share memory.
   const payload = fc.uint8Array({ maxLength: 4_000, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(payload, fc.option(ticket, { nil: undefined }), ticket, (payload, before, after) => {
       const original = applicationEntry('id', 'type', payload, before);
       const copy = withTicket(original, after);

@@ -30,7 +30,7 @@ async function pair(frameBytesMax?: number): Promise<Pair> {
     receiver,
     sentBytes: 0,
     async carry(isLost = () => false) {
-      for (let count = -1; count !== 0; ) {
+      for (let count = -1; count !== 0;) {
         await flushMicrotasks();
         count = 0;
         for (const [from, to] of [
@@ -265,7 +265,7 @@ test('PartFlow: limits how many parts it requests at once, so that other message
     let carriedAt = 0;
     let waitMs = 0;
     for (let count = 0; count < 1_000; count += 1) {
-      for (; flow.hasCapacity; ) {
+      for (; flow.hasCapacity;) {
         const request = { at: now, isRepeated: false } as const;
         flow.add(request);
         carriedAt = Math.max(carriedAt, now) + partMs;

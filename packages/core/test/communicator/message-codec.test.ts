@@ -1,6 +1,6 @@
 // A decoded message equals the original one, and the decoder accepts only complete, valid messages.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
 import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
 import type { Message } from '../../src/contracts/index.ts';
@@ -38,8 +38,8 @@ function isSound(bytes: Uint8Array): boolean {
 const types = Object.keys(messages) as Message['type'][];
 
 for (const type of types) {
-  test(`a message of type ${type} round-trips`, (t) => {
-    fc.assert(
+  test(`a message of type ${type} round-trips`, async (t) => {
+    await fc.assert(
       fc.property(
         messages[type] as fc.Arbitrary<Message>,
         (message) => t.deepEqual(decode(encode(message)), message) !== false,
@@ -54,9 +54,9 @@ for (const type of types) {
   });
 }
 
-test('H67: a message with flipped bits is refused or decodes to a valid message', (t) => {
+test('H67: a message with flipped bits is refused or decodes to a valid message', async (t) => {
   const flips = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 })), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(message, flips, (message, flips) => {
       const bytes = encode(message);
       for (const [at, bits] of flips) bytes[at % bytes.length] = (bytes[at % bytes.length] as number) ^ bits;
@@ -67,9 +67,9 @@ test('H67: a message with flipped bits is refused or decodes to a valid message'
   t.pass();
 });
 
-test('H67: random bytes are refused or decode to a valid message', (t) => {
+test('H67: random bytes are refused or decode to a valid message', async (t) => {
   const garbage = fc.tuple(fc.integer({ min: 0, max: 20 }), fc.uint8Array({ maxLength: 200 }));
-  fc.assert(
+  await fc.assert(
     fc.property(garbage, ([type, bytes]) => isSound(Uint8Array.of(type, ...bytes))),
     { numRuns: 5_000 },
   );

@@ -1,7 +1,7 @@
 // `overTransport` packs many messages into few frames, and each message arrives complete. Invalid frames are refused and counted,
 // and never cause an exception.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { overTransport } from '../../src/communicator/over-transport.ts';
 import type { Message } from '../../src/contracts/index.ts';
 import { message } from './arbitraries.ts';
@@ -125,15 +125,15 @@ test('no frame exceeds frameBytesMax, whatever the length of its messages', asyn
 });
 
 test('messages arrive intact at any frame size, even if the frames arrive twice and in any order', async (t) => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(message, { minLength: 1, maxLength: 6 }),
     fc.integer({ min: 200, max: 700 }),
-    fc.infiniteStream(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true })),
+    fc.iterator(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), { minLength: Infinity }),
     async (messages, frameBytesMax, random) => {
       const sender = await openPeer(a, {}, frameBytesMax);
       const receiver = await openPeer(b, {}, frameBytesMax);
       const frames = await sender.framesOf(...messages);
-      const twice = [...frames, ...frames].map((frame) => ({ frame, order: random.next().value }));
+      const twice = [...frames, ...frames].map((frame) => ({ frame, order: random.next().value as number }));
       for (const { frame } of twice.sort((x, y) => x.order - y.order)) receiver.wire.deliver(frame);
       const got = new Set(receiver.received.map(([, message]) => textOf(message)));
       const wanted = new Set(messages.map((message) => textOf(message)));
@@ -215,7 +215,7 @@ test('H67: random frames, and random bodies with a valid checksum, cause no exce
     receiver.wire.deliver(bytes);
     receiver.wire.deliver(sealFrame(heads[head] as Uint8Array, bytes));
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 3_000 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 3_000 }));
   t.notThrows(() => receiver.wire.deliver(undefined as never));
   t.notThrows(() => receiver.wire.deliver('text' as never));
 });

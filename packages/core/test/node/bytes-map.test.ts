@@ -1,7 +1,7 @@
 // Goal: a `BytesMap` behaves like a `Map`, its copies are independent, and it wastes little memory. Method: random changes, compared with
 // a `Map`. Memory is the total size of the buffers that hold the values.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BytesMap } from '../../src/index.ts';
 import { viewsOf } from '../../src/values/bytes-map.ts';
 import { hashOf } from '../../src/values/page-of.ts';
@@ -22,8 +22,8 @@ function buffersOf(map: BytesMap): Set<ArrayBufferLike> {
 
 const heldBytes = (map: BytesMap): number => [...buffersOf(map)].reduce((sum, { byteLength }) => sum + byteLength, 0);
 
-test('BytesMap: a map and each of its copies contain the same entries as a Map after any changes', (t) => {
-  fc.assert(
+test('BytesMap: a map and each of its copies contain the same entries as a Map after any changes', async (t) => {
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 500, maxLength: 1_500 }), (changes) => {
       type Pair = readonly [BytesMap, Map<string, Uint8Array>];
       const writable: Pair[] = [[new BytesMap(), new Map()]];

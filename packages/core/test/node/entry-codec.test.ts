@@ -1,7 +1,7 @@
 // An encoded entry has a header with its id and its type, which every node can read. The application's codec encodes the other
 // fields.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeUtf8 } from '../../src/bytes/utf8.ts';
 import type { AnyLogEntry, Codec } from '../../src/contracts/index.ts';
 import { payloadOf, typeOf } from '../../src/formats/entry.ts';
@@ -13,7 +13,7 @@ const entryCodec = (inner: Codec) => new EntryCodec(inner, 1_000_000);
 const codec = entryCodec(jsonCodec);
 const entry = { id: 'é-1', type: 'add', value: 3, data: Uint8Array.of(1, 2) };
 
-test('entryCodec: an entry round-trips, with its id and its type in the header', (t) => {
+test('entryCodec: an entry round-trips, with its id and its type in the header', async (t) => {
   const encoded = codec.encode(entry);
   t.is(decodeUtf8(encoded.id), 'é-1');
   t.is(typeOf(encoded), 'add');
@@ -23,7 +23,9 @@ test('entryCodec: an entry round-trips, with its id and its type in the header',
     fc.string({ minLength: 1, maxLength: 80 }),
     fc.string({ unit: 'grapheme', minLength: 1, maxLength: 8 }),
   );
-  fc.assert(fc.property(id, (id) => t.deepEqual(codec.decode(codec.encode({ id, type: 'x' })), { id, type: 'x' })));
+  await fc.assert(
+    fc.property(id, (id) => t.deepEqual(codec.decode(codec.encode({ id, type: 'x' })), { id, type: 'x' })),
+  );
 });
 
 test('entryCodec: accepts ids of 1 to 255 bytes of UTF-8', (t) => {

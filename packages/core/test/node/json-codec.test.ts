@@ -1,9 +1,10 @@
 // A value that the default codec encodes and decodes is equal to the original one. If the codec cannot encode a value, its error
 // names the place of the problem in the value.
+
+import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import test from 'ava';
-import fc from 'fast-check';
-import { useNativeBytes } from '../../src/bytes/base64.ts';
+import * as fc from 'fast-check';
 import { decodeUtf8, encodeUtf8 } from '../../src/bytes/utf8.ts';
 import { jsonCodec } from '../../src/values/json-codec.ts';
 import { StateMap } from '../../src/values/state-map.ts';
@@ -27,8 +28,8 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }));
 
-test('jsonCodec: plain data of any kind round-trips', (t) => {
-  fc.assert(
+test('jsonCodec: plain data of any kind round-trips', async (t) => {
+  await fc.assert(
     fc.property(value, (value) => t.deepEqual(again(value), value)),
     { numRuns: 1_000 },
   );
@@ -134,12 +135,20 @@ test('H67: jsonCodec: throws on bytes that are not JSON, not UTF-8 or malformed 
     '{"$bytes":"=AAA"}',
     '{"$bytes":"A=AA"}',
     '{"$bytes":"AA\\n="}',
+    '{"$bytes":"A A=="}',
+    '{"$bytes":"AAAA    "}',
     '{"$bytes":"ŁAAA"}',
     '{"$bytes":"AA==","x":1}',
   ]) {
     t.throws(() => jsonCodec.decode(encodeUtf8(text)), undefined, text);
   }
   t.throws(() => jsonCodec.decode(Uint8Array.of(0x22, 0xff, 0x22)));
+});
+
+test('jsonCodec: refuses to load on a runtime that could not decode bytes', (t) => {
+  const program = `delete Uint8Array.fromBase64; await import('${import.meta.resolve('../../src/values/json-codec.js')}');`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+  t.regex(stderr, /Error: .*use Node\.js 26 or newer/);
 });
 
 test('jsonCodec: does not change the value that it encodes', (t) => {
@@ -149,8 +158,7 @@ test('jsonCodec: does not change the value that it encodes', (t) => {
   t.deepEqual(value, before);
 });
 
-test('jsonCodec: long bytes, which the platform converts, round-trip, and are refused in the same cases as short ones', (t) => {
-  useNativeBytes(Buffer);
+test('jsonCodec: long bytes round-trip, and are refused in the same cases as short ones', (t) => {
   const all = Uint8Array.from({ length: 400 }, (_, index) => (index * 37) & 255);
   for (const bytes of [297, 298, 299].map((end) => all.subarray(3, end))) {
     t.is(textOf(bytes), `{"$bytes":"${Buffer.from(bytes).toString('base64')}"}`);

@@ -1,6 +1,6 @@
 // `openSnapshot` either decodes a whole snapshot correctly, or refuses it, because a node must never install a wrong state.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
 import type { Proposal } from '../../src/contracts/index.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
@@ -89,7 +89,7 @@ const isRefused = { code: 'PAXAKOS_SNAPSHOT' };
 test('a snapshot round-trips in chunks of any size', async (t) => {
   const state = fc.array(bytes, { minLength: 1, maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(image, state, fc.integer({ min: 1, max: 200 }), async (image, state, chunkBytes) => {
+    fc.property(image, state, fc.integer({ min: 1, max: 200 }), async (image, state, chunkBytes) => {
       const encoded = bytesOf(image, state);
       t.deepEqual(await read(encoded, chunkBytes), [image, state]);
       t.deepEqual(decodeImage(encoded), image);
@@ -123,7 +123,7 @@ test('openSnapshot: refuses a snapshot with malformed content, even if its check
   const [start, , content] = [...encodeSnapshot({ ...pinned, participation: { type: 'active' } }, parts)];
   if (start === undefined || content === undefined) return t.fail();
   await fc.assert(
-    fc.asyncProperty(fc.nat({ max: content.length - 1 }), fc.integer({ min: 1, max: 255 }), async (at, bits) => {
+    fc.property(fc.nat({ max: content.length - 1 }), fc.integer({ min: 1, max: 255 }), async (at, bits) => {
       const changed = content.slice();
       changed[at] = (changed[at] as number) ^ bits;
       const sections = encodeSections([

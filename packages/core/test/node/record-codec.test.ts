@@ -1,6 +1,6 @@
 // A decoded record equals the original one. Invalid bytes are refused, and the error explains why.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { LogRecord } from '../../src/contracts/index.ts';
 import { decodeRecord, encodeRecord, recordCodecVersion } from '../../src/formats/record.ts';
 import type { DurableRecord } from '../../src/protocol/index.ts';
@@ -44,8 +44,8 @@ function joined({ parts }: LogRecord): Uint8Array {
 }
 
 for (const type of Object.keys(records) as DurableRecord['type'][]) {
-  test(`a record of type ${type} round-trips`, (t) => {
-    fc.assert(
+  test(`a record of type ${type} round-trips`, async (t) => {
+    await fc.assert(
       fc.property(records[type] as fc.Arbitrary<DurableRecord>, (record) =>
         t.deepEqual(decodeRecord(joined(encodeRecord(record))), record),
       ),
@@ -73,8 +73,8 @@ test('H41: decodeRecord: reports a record with a different version instead of mi
   t.throws(() => decodeRecord(Uint8Array.of(1, 99)), { code: 'PAXAKOS_STORAGE_CORRUPT' });
 });
 
-test('decodeRecord: decodes random bytes into a record, or reports them as corrupt', (t) => {
-  fc.assert(
+test('decodeRecord: decodes random bytes into a record, or reports them as corrupt', async (t) => {
+  await fc.assert(
     fc.property(fc.nat({ max: 8 }), fc.uint8Array({ maxLength: 100 }), (type, bytes) => {
       try {
         decodeRecord(Uint8Array.of(1, type, ...bytes));

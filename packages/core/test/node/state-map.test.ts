@@ -1,6 +1,6 @@
 // Goal: a `StateMap` behaves like a `Map`, its frozen copies never change, and its order depends only on its entries.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FrozenState } from '../../src/formats/frozen-state.ts';
 import { BytesMap, type Codec, StateMap } from '../../src/index.ts';
 
@@ -13,8 +13,8 @@ const change = fc.oneof(
 
 const sorted = (entries: Iterable<readonly [string, number]>) => [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 
-test('StateMap: contains the same entries as a Map after any changes, and its frozen copies do not change', (t) => {
-  fc.assert(
+test('StateMap: contains the same entries as a Map after any changes, and its frozen copies do not change', async (t) => {
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 100, maxLength: 1_500 }), (changes) => {
       const map = new StateMap<number>();
       const model = new Map<string, number>();
@@ -37,8 +37,8 @@ test('StateMap: contains the same entries as a Map after any changes, and its fr
   );
 });
 
-test('StateMap: the order of the entries does not depend on the order of the changes', (t) => {
-  fc.assert(
+test('StateMap: the order of the entries does not depend on the order of the changes', async (t) => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.string(), { maxLength: 400 }), fc.array(fc.string()), (keys, others) => {
       const once = new StateMap(keys.map((key) => [key, 1] as const));
       const removed = others.filter((key) => !keys.includes(key));

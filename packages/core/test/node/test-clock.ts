@@ -99,7 +99,7 @@ export class TestClock {
   async until(isSo: () => boolean, limitMs = 60_000): Promise<void> {
     const limit = this.#now + limitMs;
     await flushMicrotasks();
-    for (let idle = 0; !isSo(); ) {
+    for (let idle = 0; !isSo();) {
       if (await this.#step(limit)) idle = 0;
       else if (idle < 20) {
         // An operation may take a few turns of the event loop without a timer.

@@ -1,7 +1,7 @@
 // Tests of `ByteWriter` and `ByteReader`. They encode the basic values in frames, records and snapshots.
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
 import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
 import { crc32, useNativeCrc32 } from '../../src/bytes/crc32.ts';
@@ -39,9 +39,9 @@ test('H63: integers up to 2^53 - 1 round-trip, and each has only one encoding', 
   }
 });
 
-test('strings in any script round-trip through UTF-8', (t) => {
+test('strings in any script round-trip through UTF-8', async (t) => {
   const unit = fc.constantFrom('binary' as const, 'grapheme' as const);
-  fc.assert(
+  await fc.assert(
     fc.property(
       unit.chain((unit) => fc.string({ unit, maxLength: 200 })),
       (text) =>
@@ -69,11 +69,11 @@ test('isWellFormed: returns false for a string with a lone surrogate', (t) => {
   t.false(isWellFormed('a\ud83d'));
 });
 
-test('nodes and coordination numbers round-trip', (t) => {
-  fc.assert(
+test('nodes and coordination numbers round-trip', async (t) => {
+  await fc.assert(
     fc.property(node, (node) => t.deepEqual(written((writer) => writer.nodeInfo(node)).nodeInfo(), { ...node })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(number, (number) => t.deepEqual(written((writer) => writer.number(number)).number(), { ...number })),
   );
 });
@@ -102,10 +102,10 @@ test('ByteWriter: bytes can be removed, truncated and reset, and a copy stays in
   t.deepEqual(first, Uint8Array.of(1, 2, 3, 4, 5, 6));
 });
 
-test('crc32: returns the same checksum as zlib', (t) => {
+test('crc32: returns the same checksum as zlib', async (t) => {
   t.is(crc32(encodeUtf8('123456789')), 0xcbf43926);
   t.is(crc32(new Uint8Array(0)), 0);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat({ max: 20 }), (bytes, from) => {
       return crc32(bytes, Math.min(from, bytes.length)) === zlibCrc32(bytes.subarray(from));
     }),

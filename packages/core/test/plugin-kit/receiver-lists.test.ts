@@ -1,10 +1,10 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ReceiverLists, readMulticast } from '../../src/plugin-kit/receiver-lists.ts';
 
 const id = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 20 });
 
-test('readMulticast: returns the frame only if the list of receivers contains the node', (t) => {
+test('readMulticast: returns the frame only if the list of receivers contains the node', async (t) => {
   const lists = new ReceiverLists();
   const property = fc.property(
     fc.uniqueArray(id, { minLength: 1, maxLength: 8 }),
@@ -18,16 +18,16 @@ test('readMulticast: returns the frame only if the list of receivers contains th
       if (!ids.includes(other)) t.is(readMulticast(message, Buffer.from(other)), 'others');
     },
   );
-  t.notThrows(() => fc.assert(property));
+  await t.notThrowsAsync(() => fc.assert(property));
 });
 
-test('readMulticast: neither throws nor reads beyond the end of any message, even an invalid one', (t) => {
+test('readMulticast: neither throws nor reads beyond the end of any message, even an invalid one', async (t) => {
   const property = fc.property(fc.uint8Array({ maxLength: 64 }), fc.boolean(), (bytes, isVersioned) => {
     const message = isVersioned ? Uint8Array.of(1, ...bytes) : bytes;
     const read = readMulticast(message, Buffer.from('a'));
     t.true(typeof read === 'string' || read.length <= bytes.length);
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 1_000 }));
 });
 
 test('ReceiverLists: returns different lists for different nodes, although it caches them', (t) => {

@@ -1,7 +1,7 @@
 // Goal: a new leader never drops an entry that may be committed. It drops a rejected entry whenever that is safe. Method: random
 // promises for one round, and a simple model that looks at every majority.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CoordNum, Proposal } from '../../src/contracts/index.ts';
 import { RoundSet } from '../../src/protocol/collections/round-set.ts';
 import { chooseEntry } from '../../src/protocol/lead/choose-entry.ts';
@@ -49,7 +49,7 @@ function majoritiesOf(reports: readonly Report[]): number[][] {
 
 const members = fc.array(fc.option(fc.integer({ min: 0, max: 5 }), { nil: undefined }), { minLength: 1, maxLength: 6 });
 
-test('P4, H84: a leader proposes an entry that a majority of promises permits, and avoids a rejected one if it can', (t) => {
+test('P4, H84: a leader proposes an entry that a majority of promises permits, and avoids a rejected one if it can', async (t) => {
   const property = fc.property(members, fc.constantFrom(undefined, 'x', 'y'), (reports, rejected) => {
     const majorities = majoritiesOf(reports);
     fc.pre(majorities.length > 0);
@@ -74,5 +74,5 @@ test('P4, H84: a leader proposes an entry that a majority of promises permits, a
         `${text} could be dropped: ${reports.join()}`,
       );
   });
-  fc.assert(property, { numRuns: 5_000 });
+  await fc.assert(property, { numRuns: 5_000 });
 });

@@ -1,5 +1,5 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Proposal, RoundNum } from '../../src/contracts/index.ts';
 import { readEntry } from '../../src/formats/proposals.ts';
 import { EffectBuffer } from '../../src/protocol/state/effect-buffer.ts';
@@ -15,7 +15,7 @@ function appliedBy(effects: EffectBuffer): RoundNum[] {
   return effects.end().flatMap((effect) => (effect.type === 'apply' ? effect.proposals.map(({ round }) => round) : []));
 }
 
-test('P12: Learner: passes on each learned round once, in order', (t) => {
+test('P12: Learner: passes on each learned round once, in order', async (t) => {
   const order = fc.array(fc.integer({ min: 1, max: last }), { maxLength: 60 });
   const once = fc.property(order, fc.constantFrom(0, 200, 100_000), (learned, bytesMax) => {
     const learner = new Learner(bytesMax, readEntry);
@@ -43,10 +43,10 @@ test('P12: Learner: passes on each learned round once, in order', (t) => {
       if (learner.missing !== committed + 1) throw new Error(`missing is ${learner.missing}, not ${committed + 1}`);
     }
   });
-  t.notThrows(() => fc.assert(once, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(once, { numRuns: 500 }));
 });
 
-test('P12: Learner: continues with the round after an installed state, and passes on nothing while there is no state', (t) => {
+test('P12: Learner: continues with the round after an installed state, and passes on nothing while there is no state', async (t) => {
   const step = fc.oneof(
     fc.record({ what: fc.constant('learn' as const), round: fc.integer({ min: 1, max: last }) }),
     fc.record({ what: fc.constant('orient' as const), round: fc.integer({ min: 1, max: last }) }),
@@ -76,7 +76,7 @@ test('P12: Learner: continues with the round after an installed state, and passe
       if (learner.disoriented !== (next === undefined)) throw new Error(`disoriented is ${learner.disoriented}`);
     }
   });
-  t.notThrows(() => fc.assert(follows, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(follows, { numRuns: 500 }));
 });
 
 test('H16: Learner: throws if a different entry is learned for a known round', (t) => {

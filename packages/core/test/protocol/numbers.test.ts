@@ -1,5 +1,5 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CoordNum } from '../../src/contracts/index.ts';
 import { compareCoordNums } from '../../src/protocol/index.ts';
 import { greaterCoordNum, nextCoordNum, sameCoordNum } from '../../src/protocol/terms/coord-num.ts';
@@ -11,7 +11,7 @@ const numbers: fc.Arbitrary<CoordNum> = fc.record({
   life: fc.constantFrom('1', '2', '12'),
 });
 
-test('H15: coordination numbers are totally ordered', (t) => {
+test('H15: coordination numbers are totally ordered', async (t) => {
   const order = fc.property(numbers, numbers, numbers, (a, b, c) => {
     const ab = Math.sign(compareCoordNums(a, b));
     if (ab !== -Math.sign(compareCoordNums(b, a))) return false;
@@ -20,10 +20,10 @@ test('H15: coordination numbers are totally ordered', (t) => {
     if (ab <= 0 && compareCoordNums(b, c) <= 0 && compareCoordNums(a, c) > 0) return false;
     return compareCoordNums(greaterCoordNum(a, b) as CoordNum, a) >= 0;
   });
-  t.notThrows(() => fc.assert(order, { numRuns: 2_000 }));
+  await t.notThrowsAsync(() => fc.assert(order, { numRuns: 2_000 }));
 });
 
-test('H69: nextCoordNum: returns a number that is greater than every number seen, and that no other life uses', (t) => {
+test('H69: nextCoordNum: returns a number that is greater than every number seen, and that no other life uses', async (t) => {
   const makers = fc.uniqueArray(fc.tuple(fc.constantFrom('a', 'b', 'c'), fc.constantFrom('1', '2')), {
     selector: ([node, life]) => `${node}/${life}`,
     minLength: 1,
@@ -48,7 +48,7 @@ test('H69: nextCoordNum: returns a number that is greater than every number seen
     }
     return true;
   });
-  t.notThrows(() => fc.assert(unique));
+  await t.notThrowsAsync(() => fc.assert(unique));
 });
 
 test('H11: two majorities of up to 9 members always share a member', (t) => {
@@ -67,7 +67,7 @@ test('H11: two majorities of up to 9 members always share a member', (t) => {
   }
 });
 
-test('H11: duplicate votes, and votes from strangers and other incarnations, do not count', (t) => {
+test('H11: duplicate votes, and votes from strangers and other incarnations, do not count', async (t) => {
   const votes = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'z'), fc.constantFrom('1', '2')));
   const members: fc.Arbitrary<string[]> = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e'), { minLength: 1 });
   const counts = fc.property(members, votes, (ids, cast) => {
@@ -80,5 +80,5 @@ test('H11: duplicate votes, and votes from strangers and other incarnations, do 
     const expected = new Set(cast.flatMap(([node, life]) => (life === '1' && ids.includes(node) ? [node] : [])));
     return counted.size === expected.size && [...counted].every((node) => expected.has(node));
   });
-  t.notThrows(() => fc.assert(counts));
+  await t.notThrowsAsync(() => fc.assert(counts));
 });

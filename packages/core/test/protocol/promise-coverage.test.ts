@@ -1,5 +1,5 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PromiseCoverage } from '../../src/protocol/lead/promise-coverage.ts';
 
 const rounds = 12;
@@ -32,7 +32,7 @@ const epochs = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 
   incarnations: new Map(ids.map((id) => [id, `${id}1`])),
 }));
 
-test('P5: PromiseCoverage: covers a round if and only if a majority of its voters has promised for that round', (t) => {
+test('P5: PromiseCoverage: covers a round if and only if a majority of its voters has promised for that round', async (t) => {
   const alike = fc.property(fc.array(promises, { maxLength: 15 }), epochs, (given, epoch) => {
     const coverage = new PromiseCoverage();
     for (const { node, incarnation, from, through } of given) coverage.add(node, incarnation, from, through);
@@ -61,5 +61,5 @@ test('P5: PromiseCoverage: covers a round if and only if a majority of its voter
       if (through !== last) throw new Error(`covered from ${round} through ${through}, not ${last}`);
     }
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 2_000 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 2_000 }));
 });

@@ -1,7 +1,7 @@
 // Goal: the queue of waiting appends returns the first one that fits into a free round, and fails those whose rounds have passed.
 // Method: make random calls, and compare the results with those of a simple list.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RoundNum, RoundRange } from '../../src/contracts/index.ts';
 import { RoundSet } from '../../src/protocol/collections/round-set.ts';
 import { defaultTuning } from '../../src/protocol/index.ts';
@@ -64,7 +64,7 @@ const step = fc.oneof(
   },
 );
 
-test('ProposalQueue: takes the first append that fits into a free round, and fails those whose rounds have passed', (t) => {
+test('ProposalQueue: takes the first append that fits into a free round, and fails those whose rounds have passed', async (t) => {
   const alike = fc.property(fc.array(step, { minLength: 20, maxLength: 60 }), (steps) => {
     const effects = new EffectBuffer();
     const shared = { effects, now: 0, learner: { committed: 0 }, settings: { tuning: defaultTuning } };
@@ -113,7 +113,7 @@ test('ProposalQueue: takes the first append that fits into a free round, and fai
       .flatMap((effect) => (effect.type === 'settle' && effect.settlement.type === 'failed' ? [effect.key] : []));
     if (failed.join() !== listed.failed.join()) throw new Error(`${failed.join()} failed, not ${listed.failed.join()}`);
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
 test('ProposalQueue: appends that wait for later rounds do not keep the log from reaching those rounds', (t) => {

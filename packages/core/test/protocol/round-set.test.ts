@@ -1,6 +1,6 @@
 // Goal: a `RoundSet` returns the same answers as a plain set of rounds. Method: make random calls to both.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RoundNum } from '../../src/contracts/index.ts';
 import { RoundSet } from '../../src/protocol/collections/round-set.ts';
 
@@ -25,7 +25,7 @@ function check(set: RoundSet, plain: ReadonlySet<RoundNum>): void {
   }
 }
 
-test('RoundSet: contains the rounds that were added', (t) => {
+test('RoundSet: contains the rounds that were added', async (t) => {
   const step = fc.record({ round: fc.integer({ min: 1, max: last }), more: fc.integer({ min: 0, max: last }) });
   const alike = fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
     const set = new RoundSet();
@@ -41,5 +41,5 @@ test('RoundSet: contains the rounds that were added', (t) => {
     copy.add(0, last);
     check(set, plain);
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 500 }));
 });

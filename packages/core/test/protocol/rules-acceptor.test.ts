@@ -1,7 +1,7 @@
 // Goal: a voter keeps its promises and its acceptances (rules P1, P2, P3 and P8). Method: protocol instances without I/O. The test decides
 // which writes complete and which messages arrive.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CoordNum, Message } from '../../src/contracts/index.ts';
 import { entryOf, idsIn } from './support/entries.ts';
 import { World } from './support/world.ts';
@@ -212,7 +212,7 @@ test('H2: the cluster recovers from a crash of any node after any write', (t) =>
   }
 });
 
-test('H5: an incarnation never votes under a lower number than before, whatever messages arrive', (t) => {
+test('H5: an incarnation never votes under a lower number than before, whatever messages arrive', async (t) => {
   const step = fc.record({
     what: fc.constantFrom('prepare', 'propose', 'commit', 'supplanted', 'crash', 'snapshot', 'time'),
     counter: fc.integer({ min: 1, max: 4 }),
@@ -236,5 +236,5 @@ test('H5: an incarnation never votes under a lower number than before, whatever 
       }
     }
   });
-  t.notThrows(() => fc.assert(runs, { numRuns: 150 }));
+  await t.notThrowsAsync(() => fc.assert(runs, { numRuns: 150 }));
 });

@@ -1,7 +1,7 @@
 // Goal: only the right nodes vote, even if members change or lose their data (rules P6 and P10). Method: protocol instances without I/O.
 // The test decides which nodes crash and which messages arrive.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Message } from '../../src/contracts/index.ts';
 import { idsIn } from './support/entries.ts';
 import { type Flight, World } from './support/world.ts';
@@ -229,7 +229,7 @@ test('H30: new members commit nothing while the old members are cut off', (t) =>
   t.truthy(world.roundOf(majority));
 });
 
-test('H33, H69: no two nodes use the same number while members join and leave', (t) => {
+test('H33, H69: no two nodes use the same number while members join and leave', async (t) => {
   const change = fc.tuple(
     fc.constantFrom('a', 'b', 'c', 'd'),
     fc.constantFrom('+a', '+b', '+c', '+d', '-a', '-b', '-c', '-d'),
@@ -253,7 +253,7 @@ test('H33, H69: no two nodes use the same number while members join and leave', 
     world.runFor(3_000);
     world.checker.finish();
   });
-  t.notThrows(() => fc.assert(runs, { numRuns: 60 }));
+  await t.notThrowsAsync(() => fc.assert(runs, { numRuns: 60 }));
 });
 
 test('H55: a node that can reach a majority can append, even if two others cannot communicate', (t) => {

@@ -1,7 +1,7 @@
 // Goal: the structures that hold many rounds at once behave like plain collections with one item for each round.
 // Method: make random calls to both, and compare the answers.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Proposal } from '../../src/contracts/index.ts';
 import { readEntry } from '../../src/formats/proposals.ts';
 import { NumberMap } from '../../src/protocol/collections/number-map.ts';
@@ -15,7 +15,7 @@ function runAt(from: number, isRepeated?: boolean): OpenRun {
   return { from, entries: [], bytes: 0, isRepeated, votes: [], rejections: [], ...times };
 }
 
-test('NumberMap: behaves like a map that is sorted by key', (t) => {
+test('NumberMap: behaves like a map that is sorted by key', async (t) => {
   const base = fc.constantFrom(-300, 0, 250, 500, Number.MAX_SAFE_INTEGER - 12);
   const step = fc.tuple(fc.constantFrom('set', 'set', 'take', 'get'), base, fc.nat({ max: 12 }));
   const alike = fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
@@ -31,10 +31,10 @@ test('NumberMap: behaves like a map that is sorted by key', (t) => {
     const sorted = [...plain].sort(([a], [b]) => a - b).map(([, value]) => value);
     return map.size === plain.size && map.values().join() === sorted.join();
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 300 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 300 }));
 });
 
-test('P6: OpenRuns: a vote for a part of a run counts for that part only', (t) => {
+test('P6: OpenRuns: a vote for a part of a run counts for that part only', async (t) => {
   const round = fc.integer({ min: 0, max: 22 });
   const step = fc.tuple(fc.constantFrom('a', 'b', 'c', 'close'), round, round);
   const alike = fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
@@ -63,10 +63,10 @@ test('P6: OpenRuns: a vote for a part of a run counts for that part only', (t) =
     const isCounted = runs.bytes === bytes && runs.sentBytes === bytes;
     return isCounted && Array.from({ length: 24 }, (_, at) => at).every(isAlike);
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 500 }));
 });
 
-test('joined: returns the fewest messages of consecutive rounds within bytesMax, each all repeated or all new', (t) => {
+test('joined: returns the fewest messages of consecutive rounds within bytesMax, each all repeated or all new', async (t) => {
   const item = fc.tuple(fc.constantFrom(1, 1, 2), fc.nat({ max: 40 }), fc.constantFrom(true, false, undefined));
   const bytesMaxes = fc.constantFrom(1, 20, 60, Number.POSITIVE_INFINITY);
   const cut = fc.property(fc.array(item, { maxLength: 30 }), bytesMaxes, (items, bytesMax) => {
@@ -90,7 +90,7 @@ test('joined: returns the fewest messages of consecutive rounds within bytesMax,
     });
     return isWhole && isRight;
   });
-  t.notThrows(() => fc.assert(cut, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(cut, { numRuns: 500 }));
 });
 
 test('RecentEntries: returns packed entries unchanged, and drops only the oldest applied ones', (t) => {

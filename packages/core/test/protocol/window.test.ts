@@ -1,5 +1,5 @@
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Founding } from '../../src/contracts/index.ts';
 import type { MemberChange } from '../../src/contracts/member-change.ts';
 import type { Entry } from '../../src/contracts/message.ts';
@@ -71,7 +71,7 @@ function votersIn(window: Window, round: number): string {
   return epoch === undefined ? '-' : [...epoch.incarnations.values()].sort().join();
 }
 
-test('P9, H29: the voters of each round depend only on the log, not on the batches in which it is applied', (t) => {
+test('P9, H29: the voters of each round depend only on the log, not on the batches in which it is applied', async (t) => {
   const alike = fc.property(fc.array(entries, { maxLength: 40 }), fc.array(fc.boolean()), (log, ends) => {
     const model = new LogModel(founding);
     for (const entry of log) model.apply(entry);
@@ -87,10 +87,10 @@ test('P9, H29: the voters of each round depend only on the log, not on the batch
     const single = windowAfter(log, () => true, check);
     if (batched.reach !== single.reach || batched.reach !== model.reach) throw new Error('the window ends differ');
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
-test('P9, H29: the end of the window never moves backwards, and the voters of a round never change', (t) => {
+test('P9, H29: the end of the window never moves backwards, and the voters of a round never change', async (t) => {
   const steady = fc.property(fc.array(entries, { maxLength: 60 }), (log) => {
     let reach = 0;
     const governed = new Map<number, string>();
@@ -110,10 +110,10 @@ test('P9, H29: the end of the window never moves backwards, and the voters of a 
       },
     );
   });
-  t.notThrows(() => fc.assert(steady, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(steady, { numRuns: 1_000 }));
 });
 
-test('P9: a window that is restored from a snapshot behaves like the original', (t) => {
+test('P9: a window that is restored from a snapshot behaves like the original', async (t) => {
   const alike = fc.property(fc.array(entries, { minLength: 2, maxLength: 40 }), fc.nat(), (log, at) => {
     const cut = 1 + (at % (log.length - 1));
     const whole = windowAfter(
@@ -138,7 +138,7 @@ test('P9: a window that is restored from a snapshot behaves like the original', 
       if (votersIn(copy, round) !== votersIn(whole, round)) throw new Error(`round ${round} differs`);
     return copy.reach === whole.reach && copy.isChanging === whole.isChanging;
   });
-  t.notThrows(() => fc.assert(alike, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(alike, { numRuns: 500 }));
 });
 
 test('a learner cannot replace the sole voter, even if the change is forced', (t) => {

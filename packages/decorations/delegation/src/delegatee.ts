@@ -30,8 +30,7 @@ const answersOfMessageMax = 4_096;
 
 /** The result of a request, without its id. */
 type Answer =
-  | { readonly type: 'committed'; readonly round: number }
-  | { readonly type: 'failed'; readonly error: WireError };
+  { readonly type: 'committed'; readonly round: number } | { readonly type: 'failed'; readonly error: WireError };
 
 /** The requests of one appender, which is a node that sends its appends here. The session ends when the appender or this node restarts. */
 interface AppenderSession {

@@ -19,9 +19,7 @@ export interface AppendItem {
 
 /** An item that concerns one of an appender's requests. The item appends the entry, asks for the result, or cancels the request. */
 export type RequestItem =
-  | AppendItem
-  | { readonly type: 'again'; readonly id: number }
-  | { readonly type: 'cancel'; readonly id: number };
+  AppendItem | { readonly type: 'again'; readonly id: number } | { readonly type: 'cancel'; readonly id: number };
 
 /**
  * The result of a request. `missing`: the request never arrived. `forgotten`: the delegatee no longer knows whether it arrived.

@@ -2,7 +2,7 @@
 // Method: all types of messages, and random bytes.
 import { errorCodes, type WireError } from '@paxakos/errors/internal';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
 import type { AnswerItem, DelegationMessage, RequestItem } from '../src/delegation-message.ts';
 import { encodeDelegationMessage, leaderships } from '../src/encode-delegation-message.ts';
@@ -63,15 +63,15 @@ const message: fc.Arbitrary<DelegationMessage> = fc.oneof(
   fc.record({ type: fc.constant('unknownSession' as const), session: token }),
 );
 
-test('decodeDelegationMessage: restores every encoded message', (t) => {
-  fc.assert(
+test('decodeDelegationMessage: restores every encoded message', async (t) => {
+  await fc.assert(
     fc.property(message, (one) => t.deepEqual(decodeDelegationMessage(encodeDelegationMessage(one)), one)),
     { numRuns: 500 },
   );
 });
 
-test('decodeDelegationMessage: never throws, whatever the bytes are', (t) => {
-  fc.assert(
+test('decodeDelegationMessage: never throws, whatever the bytes are', async (t) => {
+  await fc.assert(
     fc.property(message, fc.nat(), fc.nat(255), fc.uint8Array({ maxLength: 60 }), (one, at, byte, junk) => {
       const good = encodeDelegationMessage(one);
       decodeDelegationMessage(good.subarray(0, at % good.length));

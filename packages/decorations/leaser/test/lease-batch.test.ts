@@ -1,7 +1,7 @@
 // Goal: a batch has the effect of the entries that it replaces, touches only its own session, and keeps its bytes.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ClaimRequest, LeaseTable } from '../src/index.ts';
 import { type BatchOutcome, batchEntry, decodeLeaseBatch, type LeaseBatch } from '../src/table/lease-batch.ts';
 import { release, take } from './lease-entries.ts';
@@ -54,7 +54,7 @@ test('golden: the bytes of a batch, its outcome, and the frozen table before and
   t.is(new LeaseTable(table.freeze()).entryVersion, 2);
 });
 
-test('LeaseTable: a batch has the effect of a release and a take', (t) => {
+test('LeaseTable: a batch has the effect of a release and a take', async (t) => {
   const ids = fc.subarray(['1', '2', '3', '4']);
   const options = fc.record({
     names: fc.subarray(['x', 'y'], { minLength: 1 }),
@@ -76,7 +76,7 @@ test('LeaseTable: a batch has the effect of a release and a take', (t) => {
       t.deepEqual({ ...batched.freeze(), entryVersion: 1 }, { ...plain.freeze(), entryVersion: 1 });
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 test('H26: a batch neither releases nor takes over a claim of another session', (t) => {

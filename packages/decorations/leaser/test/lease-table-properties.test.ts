@@ -1,6 +1,6 @@
 // Goal: the lease table follows its rules, whatever entries are applied. Method: random entries, and a simple model of the table.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ClaimRequest, type LeaseClaim, type LeaseEntry, LeaseTable } from '../src/index.ts';
 import { entryOf, release, take } from './lease-entries.ts';
 import { LeaseModel } from './lease-model.ts';
@@ -61,7 +61,7 @@ function run(
   }
 }
 
-test('LeaseTable: has the same claims and holders as a simple model, so claims are served in order and never lost', (t) => {
+test('LeaseTable: has the same claims and holders as a simple model, so claims are served in order and never lost', async (t) => {
   const property = fc.property(fc.array(step, { maxLength: 50 }), (steps) => {
     run(steps, (table, model) => {
       t.deepEqual(
@@ -92,10 +92,10 @@ test('LeaseTable: has the same claims and holders as a simple model, so claims a
       return table;
     });
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 1_000 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 1_000 }));
 });
 
-test('LeaseTable: an exclusive holder never shares its lease, and no lease has more holders than a limit permits', (t) => {
+test('LeaseTable: an exclusive holder never shares its lease, and no lease has more holders than a limit permits', async (t) => {
   const property = fc.property(fc.array(step, { maxLength: 50 }), (steps) => {
     run(steps, (table) => {
       for (const name of names) {
@@ -105,11 +105,12 @@ test('LeaseTable: an exclusive holder never shares its lease, and no lease has m
       return table;
     });
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 300 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 300 }));
 });
 
-test('H26: tokens strictly increase, whatever entries are applied, even if the table is frozen and thawed in between', (t) => {
-  const property = fc.property(fc.array(step, { maxLength: 50 }), fc.infiniteStream(fc.boolean()), (steps, thaws) => {
+test('H26: tokens strictly increase, whatever entries are applied, even if the table is frozen and thawed in between', async (t) => {
+  const choices = fc.iterator(fc.boolean(), { minLength: Infinity });
+  const property = fc.property(fc.array(step, { maxLength: 50 }), choices, (steps, thaws) => {
     const whole: LeaseTable[] = [];
     run(steps, (table) => {
       whole.push(new LeaseTable(table.freeze()));
@@ -136,5 +137,5 @@ test('H26: tokens strictly increase, whatever entries are applied, even if the t
       return next;
     });
   });
-  t.notThrows(() => fc.assert(property, { numRuns: 500 }));
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: 500 }));
 });

@@ -1,7 +1,7 @@
 // Goal: the monitor accepts a clock only if it does not run too fast. Method: readings of another clock. Each reading was taken
 // between two known moments on this node's clock.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClockRateMonitor } from '../src/clock-rate-monitor.ts';
 
 const ratioMax = 1.04;
@@ -31,7 +31,7 @@ test('ClockRateMonitor: rejects a fast clock, and accepts a slow one', (t) => {
   t.true(monitorOf(0.5, 1, [0, 200]).isWithinLimit);
 });
 
-test('ClockRateMonitor: never accepts a fast clock, whatever the delays, and eventually accepts a good one', (t) => {
+test('ClockRateMonitor: never accepts a fast clock, whatever the delays, and eventually accepts a good one', async (t) => {
   const steps = fc.array(
     fc.record({ pauseMs: fc.nat({ max: 3_000 }), out: fc.nat({ max: 300 }), back: fc.nat({ max: 300 }) }),
     {
@@ -40,7 +40,7 @@ test('ClockRateMonitor: never accepts a fast clock, whatever the delays, and eve
     },
   );
   const rates = fc.double({ min: 0.8, max: 1.3, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(rates, steps, fc.boolean(), (rate, all, isRounded) => {
       const monitor = new ClockRateMonitor(ratioMax, 20_000);
       const shown = (at: number): number => (isRounded ? Math.floor(at) : at);

@@ -9,9 +9,7 @@ import {
 import { freshId } from '@paxakos/testing';
 
 export type Op =
-  | LogEntry<'add', object, number>
-  | LogEntry<'members', { ids: readonly string[] }>
-  | LogEntry<'lease', { ms: number }>;
+  LogEntry<'add', object, number> | LogEntry<'members', { ids: readonly string[] }> | LogEntry<'lease', { ms: number }>;
 
 interface Frozen {
   readonly count: number;

@@ -1,7 +1,7 @@
 // Goal: the ranges of rounds that each leader leads are correct, in whatever order a node sees the coordination numbers. Method:
 // record coordination numbers directly, also in random orders.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareNumbers, LeadershipRanges, lastRoundOfMember } from '../src/leadership-ranges.ts';
 
 const number = (counter: number, node = 'a', life = '0') => ({ counter, node, life });
@@ -92,9 +92,9 @@ test('LeadershipRanges: the rounds of a dropped candidate go to a leader with a 
   t.is(ranges.leaderOf(24, cluster('b')), 'b');
 });
 
-test('LeadershipRanges: each round belongs to the greatest number that began at or before it, regardless of call order', (t) => {
+test('LeadershipRanges: each round belongs to the greatest number that began at or before it, regardless of call order', async (t) => {
   const seen = fc.array(fc.record({ counter: fc.integer({ min: 1, max: 9 }), from: fc.integer({ min: 1, max: 40 }) }));
-  fc.assert(
+  await fc.assert(
     fc.property(seen, (notes) => {
       const ranges = new LeadershipRanges(64);
       for (const { counter, from } of notes) ranges.note(number(counter, `n${counter}`), from, from, undefined);

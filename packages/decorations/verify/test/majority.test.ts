@@ -257,7 +257,7 @@ test('verify: a node that backs off fetches a state at once if the majority need
   const { cluster, crash } = await withWrongCopies();
   const installs = (): number => cluster.events('c', 'install').length;
   // The pause after this snapshot lasts for a minute or more.
-  for (const before = installs(); installs() === before || cluster.node('c').status !== 'disoriented'; )
+  for (const before = installs(); installs() === before || cluster.node('c').status !== 'disoriented';)
     await cluster.clock.pass(1_000);
   const before = installs();
   crash('b');

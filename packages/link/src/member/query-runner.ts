@@ -177,7 +177,7 @@ export class QueryRunner {
         this.scheduler.spend(clock.now() - startedAt, 0);
       }
     };
-    for (let isStale = !isLinearizable; !signal?.aborted; ) {
+    for (let isStale = !isLinearizable; !signal?.aborted;) {
       const options = isStale
         ? ({ consistency: 'stale', minRound, ...(signal && { signal }) } as const)
         : ({ consistency: 'linearizable', ...(signal && { signal }) } as const);

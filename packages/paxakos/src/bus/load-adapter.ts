@@ -18,8 +18,7 @@ interface Driver {
  * application that uses another version of the driver itself. `scripts/test/libraries.mjs` lists the tested versions of each range.
  */
 const drivers: Readonly<Record<string, Driver>> = {
-  // The advised version is 3.3, because later versions of the NATS client ask for Node.js 22.
-  '@paxakos/transport-nats': { bus: 'NATS', name: '@nats-io/transport-node', range: '>=3.3.1 <4.0.0', advised: '3.3' },
+  '@paxakos/transport-nats': { bus: 'NATS', name: '@nats-io/transport-node', range: '>=3.3.1 <4.0.0', advised: '3' },
   '@paxakos/transport-redis': { bus: 'Redis', name: 'ioredis', range: '>=5.3.2 <7.0.0', advised: '6' },
   '@paxakos/transport-zmq': { bus: 'ZeroMQ', name: 'zeromq', range: '>=6.5.0 <7.0.0', advised: '6' },
 };

@@ -23,9 +23,7 @@ export type MetricsOption =
 
 /** The `tracing` option. `tracerProvider` replaces the global provider of OpenTelemetry. */
 export type TracingOption =
-  | boolean
-  | undefined
-  | { readonly tracerProvider?: { getTracer(name: string, version?: string): unknown } };
+  boolean | undefined | { readonly tracerProvider?: { getTracer(name: string, version?: string): unknown } };
 
 /** The API that the `metrics` option adds to a node. */
 export type MetricsApi<M> = [M] extends [false | undefined]

@@ -109,8 +109,7 @@ test.serial(
 );
 
 const isNewNode = process.allowedNodeEnvironmentFlags.has('--experimental-package-map');
-// `npm run verify` also runs this file on such a version.
-const onNewNode = skipUnless(isNewNode, 'Node.js 24.23', test.serial);
+const onNewNode = skipUnless(isNewNode, 'Node.js 26.15', test.serial);
 const fee = "(await import('#fee')).default";
 const paid = { nodeOptions: { conditions: ['paid'] } };
 

@@ -155,7 +155,7 @@ export class SimulatedProcess {
 
   async #attempt(tell: Parameters<Attempt>[0], signal: AbortSignal): Promise<void> {
     const { machine } = this;
-    for (let told: string | undefined = 'nothing'; machine.holder !== undefined || this.#errorAt('lock'); ) {
+    for (let told: string | undefined = 'nothing'; machine.holder !== undefined || this.#errorAt('lock');) {
       const doubt = machine.holder === undefined ? this.#errorAt('lock')?.message : undefined;
       if (doubt !== told) tell({ type: 'refused', doubt });
       told = doubt;

@@ -230,7 +230,7 @@ export class JobAttempt {
     const number = ++known.plans;
     own.hasReplanned = true;
     // If the handler calls `plan` several times, the last call wins.
-    for (let version: number | undefined = known.version; version !== undefined && number === known.plans; ) {
+    for (let version: number | undefined = known.version; version !== undefined && number === known.plans;) {
       if (own.state === 'cancelled') return;
       const set: { readonly version: number } | undefined = await unlessChanged(
         jobs.set(this.#id, plan, { if: version, ...options }),

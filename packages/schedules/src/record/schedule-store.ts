@@ -159,7 +159,7 @@ export class ScheduleStore {
     consistency: Consistency,
   ): Promise<readonly Named[]> {
     const page: Named[] = [];
-    for (let last: string | undefined = triggerKeyOf(after); last !== undefined && page.length < limit; ) {
+    for (let last: string | undefined = triggerKeyOf(after); last !== undefined && page.length < limit;) {
       const items: Items = await this.#data.map.entries({ prefix, after: last, limit, consistency, signal });
       page.push(...recordsIn(items));
       last = items[limit - 1]?.key;

@@ -45,7 +45,7 @@ function messageOf(error: unknown): string {
 
 function messagesOf(error: unknown): readonly string[] {
   const chain = new Map<unknown, string>();
-  for (let each = error; chain.size === 0 || (each !== undefined && !chain.has(each) && chain.size < depthMax); ) {
+  for (let each = error; chain.size === 0 || (each !== undefined && !chain.has(each) && chain.size < depthMax);) {
     chain.set(each, messageOf(each));
     // Without a cause, use the first of `errors`. If no address of a host answers, Node.js throws an `AggregateError` that has no message of its own.
     each = causesOf(each).find((cause) => cause !== null);

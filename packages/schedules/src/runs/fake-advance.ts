@@ -76,7 +76,7 @@ async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: numbe
   for (const sleeper of sleepers) if (sleeper.isPlanned) sleeper.wake();
   await settle(clock, fakeTime.foreignTimers());
   // Stop if the fake clock was uninstalled, which happens if the test has timed out during this advance.
-  for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock; ) {
+  for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock;) {
     const timers = fakeTime.foreignTimers();
     const waits = Array.from(sleepers, ({ wakeAt = 0 }) => Math.ceil(wakeAt - clock.now)).filter((each) => each > 0);
     const stepMs = waits.reduce((one, other) => Math.min(one, other), leftMs);
@@ -103,7 +103,7 @@ async function settle(clock: FakeClock, timers: number): Promise<void> {
   const woken = new Map<Sleeper, number | undefined>();
   const due = (): Sleeper[] =>
     responsive().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
-  for (let isUnsettled = hasWork(); isUnsettled || due().length > 0; ) {
+  for (let isUnsettled = hasWork(); isUnsettled || due().length > 0;) {
     // Let each loop read the cluster time. That round trip also gives the watches time to deliver the last change.
     await readTime();
     for (const sleeper of due()) {

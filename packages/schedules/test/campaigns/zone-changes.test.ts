@@ -24,7 +24,7 @@ function changesOf(zone: string, from: number, to: number): Change[] {
   const clock = clockOf(zone);
   const offsetAt = (time: number): number => clock(time) - time;
   const changes: Change[] = [];
-  for (let at = from, before = offsetAt(at); at < to; ) {
+  for (let at = from, before = offsetAt(at); at < to;) {
     if (offsetAt(at + 5 * dayMs) === before) at += 5 * dayMs;
     else {
       for (const step of [dayMs, hourMs, minuteMs]) while (offsetAt(at + step) === before) at += step;

@@ -12,14 +12,7 @@ export type DiskCopy = ReadonlyMap<string, SimulatedFile>;
 
 /** The effect of a disk fault on a call. `tornTail`: the storage cleared the remains of a write that a crash had cut off. */
 export type DiskEffect =
-  | 'diskFull'
-  | 'diskHung'
-  | 'diskLimited'
-  | 'diskSlow'
-  | 'failSync'
-  | 'failWrite'
-  | 'flip'
-  | 'tornTail';
+  'diskFull' | 'diskHung' | 'diskLimited' | 'diskSlow' | 'failSync' | 'failWrite' | 'flip' | 'tornTail';
 
 interface Renaming {
   readonly change: (names: Names) => void;

@@ -101,7 +101,7 @@ export class SimulatedFile {
   #settle(changes: readonly Change[], isKept: () => boolean): boolean {
     let isTorn = false;
     for (const { at, bytes } of changes) {
-      for (let from = 0; from < bytes.length; ) {
+      for (let from = 0; from < bytes.length;) {
         const to = Math.min(bytes.length, sectorBytes * (Math.floor((at + from) / sectorBytes) + 1) - at);
         if (isKept()) this.#keep(at + from, bytes.subarray(from, to));
         else isTorn = true;

@@ -164,7 +164,7 @@ export class InferredLog {
     const { model } = this;
     if (model === undefined) return;
     const reach = model.reach;
-    for (let next = this.committed.get(model.applied + 1); next !== undefined; ) {
+    for (let next = this.committed.get(model.applied + 1); next !== undefined;) {
       model.apply(next);
       next = this.committed.get(model.applied + 1);
     }

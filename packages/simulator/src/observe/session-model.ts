@@ -5,11 +5,7 @@ export const sessionLimits = { sessions: 4_096, ticketsOfSession: 16_384, ticket
 
 /** The reason why an entry with a ticket has no effect. */
 export type SkipReason =
-  | 'a repeated ticket'
-  | 'an acknowledged ticket'
-  | 'a forgotten ticket'
-  | 'an expired session'
-  | 'a ticket out of turn';
+  'a repeated ticket' | 'an acknowledged ticket' | 'a forgotten ticket' | 'an expired session' | 'a ticket out of turn';
 
 interface ModelSession {
   readonly since: RoundNum;

@@ -19,9 +19,9 @@ export async function shrink<S extends AnyState, Apis extends object = object>(
   if (checker === undefined) throw new InvalidError('seed', options.seed, 'pass a seed whose run fails');
   let kept: readonly number[] = options.keep ?? best.faults.map((_, index) => index);
   let runs = 0;
-  for (let part = Math.ceil(kept.length / 2); part >= 1 && runs < runsMax; ) {
+  for (let part = Math.ceil(kept.length / 2); part >= 1 && runs < runsMax;) {
     let hasShrunk = false;
-    for (let at = 0; at < kept.length && runs < runsMax; ) {
+    for (let at = 0; at < kept.length && runs < runsMax;) {
       const fewer = [...kept.slice(0, at), ...kept.slice(at + part)];
       const result = await simulate<S, Apis>({ ...options, keep: fewer });
       runs += 1;

@@ -27,7 +27,7 @@ export class PoolProbe {
     this.#waitedMs = 0;
     this.#startedAt = realTime.now();
     // The test task is `randomFill`, which runs in the pool. Poll its buffer to see when it has run. Its callback can be late just because the event
-    // loop is blocked, as by `import()` in Node.js 24.
+    // loop is blocked, as by `import()`.
     const bytes = new Uint8Array(8);
     const look = (): void => {
       const ms = realTime.now() - this.#startedAt;

@@ -163,12 +163,7 @@ export class LogWriter {
   }
 
   #newGroup(): Group {
-    let resolve = (): void => {};
-    let reject: Group['reject'] = () => {};
-    const durable = new Promise<void>((resolved, rejected) => {
-      resolve = resolved;
-      reject = rejected;
-    });
+    const { promise: durable, resolve, reject } = Promise.withResolvers<void>();
     const group = { records: [], bytes: frameHeaderBytes, durable, resolve, reject };
     this.#groups.push(group);
     if (!this.#isBusy && this.#groups.length === 1) this.#files.atEndOfTurn(() => this.#startGroup());

@@ -87,7 +87,7 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
   };
   try {
     for await (const chunk of data) {
-      for (let at = 0; at < chunk.length; ) {
+      for (let at = 0; at < chunk.length;) {
         const part = chunk.subarray(at, at + snapshotBlockBytes - filled);
         block.set(part, filled);
         filled += part.length;

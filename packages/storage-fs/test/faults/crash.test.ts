@@ -3,7 +3,7 @@
 // that records what the storage acknowledged.
 import { casesOf, seedCount } from '@paxakos/testing';
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Model, randomOf, storageOver } from '../model.ts';
 import { SimulatedDisk } from '../simulated-disk.ts';
 
@@ -56,7 +56,7 @@ test('H2 H3 H44 H48 random workloads, power cuts and restarts lose no acknowledg
     minLength: 1,
     maxLength: 6,
   });
-  const run = fc.asyncProperty(fc.nat(), lives, async (seed, all) => {
+  const run = fc.property(fc.nat(), lives, async (seed, all) => {
     const random = randomOf(seed);
     const model = new Model(seed);
     let disk = new SimulatedDisk();

@@ -66,7 +66,7 @@ function framesOf(disk: SimulatedDisk, number: number): { offset: number; length
   const bytes = disk.bytes(segment(number));
   const seed = seedOf({ logId: bytes.slice(32, 48), number, capacityBytes: 0 });
   const frames: { offset: number; length: number; last: number }[] = [];
-  for (let offset = segmentHeaderBytes; ; ) {
+  for (let offset = segmentHeaderBytes; ;) {
     const header = decodeFrameHeader(bytes, offset, seed);
     if (header === undefined) return frames;
     const length = frameHeaderBytes + header.bodyBytes;

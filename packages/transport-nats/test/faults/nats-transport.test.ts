@@ -121,7 +121,7 @@ test('a receiver that blocks for longer than the ping timeout keeps its connecti
   let received = 0;
   const work = (): void => {
     received += 1;
-    for (const end = performance.now() + 0.2; performance.now() < end; );
+    for (const end = performance.now() + 0.2; performance.now() < end;);
   };
   await b.open({ id: 'b' }, work, 'main');
   for (let sent = 0; sent < 8_000; sent += 1) a.send([{ id: 'b' }], 'x'.repeat(100));

@@ -44,7 +44,7 @@ test.serial('Redis Cluster: nodes with different urls meet at the server that ha
     return clients.map((text) => Number(/connected_clients:(\d+)/.exec(text)?.[1]) - 1).sort((x, y) => x - y);
   };
   // A server may still count a connection that was closed a moment ago.
-  for (const end = Date.now() + livenessMs; (await counts()).join(' ') !== '0 0 6' && Date.now() < end; )
+  for (const end = Date.now() + livenessMs; (await counts()).join(' ') !== '0 0 6' && Date.now() < end;)
     await delay(10);
   t.deepEqual(await counts(), [0, 0, 6]);
 });

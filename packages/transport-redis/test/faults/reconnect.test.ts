@@ -266,7 +266,7 @@ test('reconnect: keeps trying if the server refuses the login', async (t) => {
   await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub');
   await until(t, 'the loss is reported', tells(a.troubles, 'disconnected'));
   const tries = async () => Number(/total_connections_received:(\d+)/.exec(await admin.info('stats'))?.[1]);
-  for (const start = await tries(); (await tries()) < start + 4; ) await delay(10);
+  for (const start = await tries(); (await tries()) < start + 4;) await delay(10);
   t.false(tells(a.troubles, 'reconnected')());
   await admin.config('SET', 'requirepass', 'p');
   await until(t, 'the recovery is reported', tells(a.troubles, 'reconnected'));

@@ -204,7 +204,7 @@ test('failoverDetector: listens again to a lost sentinel, and close leaves no pr
   // Each transport closes at another step of its reconnection. AVA fails on an unhandled rejection.
   await Promise.all(nodes.map(({ transport }, at) => delay(at * 15).then(() => transport.close())));
   let left = await subscribers();
-  for (const end = Date.now() + livenessMs; left > 0 && Date.now() < end; ) left = await subscribers();
+  for (const end = Date.now() + livenessMs; left > 0 && Date.now() < end;) left = await subscribers();
   t.is(left, 0);
 });
 

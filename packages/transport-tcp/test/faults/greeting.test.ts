@@ -30,7 +30,7 @@ test('greeting: a listener without the key gets no frames, and a recorded greeti
   const heard: Buffer[] = [];
   const impostor = createServer((socket) => {
     socket.on('error', () => {}).write(framed(Buffer.concat([Buffer.from('PXT\x02'), Buffer.alloc(16)])));
-    socket.on('data', (bytes) => heard.push(bytes)).once('data', () => socket.write(framed(Buffer.alloc(33))));
+    socket.on('data', (bytes: Buffer) => heard.push(bytes)).once('data', () => socket.write(framed(Buffer.alloc(33))));
   }).listen(0, '127.0.0.1');
   t.teardown(() => impostor.close());
   await once(impostor, 'listening');

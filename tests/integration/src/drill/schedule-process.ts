@@ -17,9 +17,7 @@ interface Setup {
 
 /** A request for a process that runs schedules. */
 export type ScheduleRequest =
-  | ({ readonly type: 'start' } & Setup)
-  | { readonly type: 'list' | 'pause' | 'resume' }
-  | { readonly type: 'stop' };
+  ({ readonly type: 'start' } & Setup) | { readonly type: 'list' | 'pause' | 'resume' } | { readonly type: 'stop' };
 
 const jobMs = 200;
 let node: StartedNode<{ schedules: true }> | undefined;

@@ -8,7 +8,8 @@ export function answerRequests<Request extends { readonly type: string }>(
   // The parent may have ended without a chance to stop this process.
   process.on('disconnect', () => process.exit());
   process.on('message', (request: Request) => {
-    const answer = (text: ProgramAnswer) => process.send?.(text, () => request.type === 'stop' && process.disconnect());
+    const answer = (text: ProgramAnswer) =>
+      process.send?.(text, () => request.type === 'stop' && process.disconnect?.());
     handle(request).then(
       (result) => answer({ result }),
       (error: unknown) => answer({ reason: String((error as Error).stack ?? error) }),

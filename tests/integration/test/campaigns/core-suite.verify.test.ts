@@ -173,7 +173,7 @@ async function compile(): Promise<Ran> {
 
 /** Runs tests of core with the decorations. Resolves to the titles of those that passed and failed. */
 async function runSuite(args: readonly string[], env: NodeJS.ProcessEnv) {
-  const ava = join(own, 'node_modules/ava/entrypoints/cli.mjs');
+  const ava = join(own, 'node_modules/ava/entrypoints/cli.js');
   const decorate = { PAXAKOS_TEST_DECORATE: at('core-suite-decorate.js') };
   const { output } = await run(suite, ava, ['--tap', ...args], { ...decorate, ...env });
   const titles = (verdict: string): string[] =>

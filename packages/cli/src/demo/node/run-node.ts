@@ -3,7 +3,6 @@ import { escapeText } from '@paxakos/settings';
 import { UsageError } from '../../command-error.ts';
 import { reasonOf } from '../../reason-of.ts';
 import type { BusSetting } from '../bus-setting.ts';
-import { deferred } from './deferred.ts';
 import { type DemoNodeOptions, startDemoNode } from './demo-node.ts';
 import { NodeServer } from './node-server.ts';
 
@@ -29,7 +28,7 @@ export interface NodeRequest {
  * If the parent dies, the process exits immediately. That is safe, because the node has already written its Paxos promises to disk.
  */
 export async function runNode(id: string, { directory, bus, ...options }: RunNodeOptions): Promise<number> {
-  const stopped = deferred<number>();
+  const stopped = Promise.withResolvers<number>();
   const stop = (): void => stopped.resolve(0);
   process.on('SIGTERM', stop);
   // In a terminal, Ctrl-C reaches this process and its parent. This process ignores it, because the parent then stops all nodes

@@ -119,7 +119,7 @@ export class ExpiryBarrier {
       waitingSince ??= clock.now();
       return 'keys';
     };
-    for (const until = clock.now() + waitMsMax; clock.now() < until; ) {
+    for (const until = clock.now() + waitMsMax; clock.now() < until;) {
       const lack = await untilReady(host, () => node.read(look, { consistency: 'linearizable' }));
       if (lack === 'done') return;
       await (lack === 'time' ? this.#time.refresh() : pause(clock, lookMs, signal));

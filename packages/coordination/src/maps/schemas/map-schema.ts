@@ -39,7 +39,6 @@ const hooks = /* @__PURE__ */ loadAsyncHooks();
  * which could otherwise recurse forever.
  */
 const withinSchema: AsyncContext<true> | undefined = hooks && new hooks.AsyncLocalStorage();
-let openReads = 0;
 
 /** The result of running a schema; `undefined` if it has thrown or rejected. */
 export type Attempt = SchemaResult<unknown> | undefined;
@@ -199,12 +198,8 @@ export class MapSchema<Value> {
   }
 
   async #readLater(bytes: Uint8Array, complete: () => unknown): Promise<unknown> {
-    openReads += 1;
     const completing = Promise.resolve(withinSchema === undefined ? complete() : withinSchema.run(true, complete));
     const hasEnded = await endWithin(this.#parts.clock, defaultsMsMax, completing);
-    openReads -= 1;
-    // Disable the async context while no read uses it. Before Node.js 24, an enabled context slows down every promise of the process.
-    if (openReads === 0) withinSchema?.disable();
     if (hasEnded) return completing;
     this.#parts.onProblem(
       'has taken more than 5 s, so a read has returned a value without defaults',

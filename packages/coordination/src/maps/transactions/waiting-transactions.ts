@@ -52,7 +52,7 @@ export class WaitingTransactions {
   };
 
   async #drain(): Promise<void> {
-    for (let count = sharersMax; this.#calls.size > 0; ) {
+    for (let count = sharersMax; this.#calls.size > 0;) {
       if (this.#isLast && this.#calls.size > 1) await this.#pauses.pause(restMs);
       this.#isLast = false;
       if (this.#calls.size === 0) break;

@@ -34,7 +34,7 @@ export class KeyPage {
     this.length = bytes.length;
     this.#bytes = bytes;
     this.#block = onRecord && bytes.buffer;
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       this.#starts.push(at);
       const record = this.#note(bytes, at);
       onRecord?.(keyLengthAt(bytes, at), record);

@@ -79,7 +79,7 @@ export function searchKey(bytes: Uint8Array, starts: readonly number[], key: str
   // comparisons skip it.
   let sharedBelow = 0;
   let sharedAbove = 0;
-  for (let high = starts.length; low < high; ) {
+  for (let high = starts.length; low < high;) {
     const middle = (low + high) >>> 1;
     const at = starts[middle] as number;
     const length = bytes[at] as number;

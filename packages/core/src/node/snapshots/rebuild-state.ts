@@ -77,7 +77,7 @@ async function* entriesAfter(
   base: SnapshotImage | undefined,
   to: number,
 ): AsyncGenerator<Proposal> {
-  for (let from = (base?.round ?? 0) + 1; from <= to; ) {
+  for (let from = (base?.round ?? 0) + 1; from <= to;) {
     let batch: readonly Proposal[] = protocol.view.learner.slice(from, to, batchBytes);
     if (batch.length === 0) batch = base?.committed.filter(({ round }) => round === from) ?? [];
     if (batch.length === 0)

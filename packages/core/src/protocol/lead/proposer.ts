@@ -268,7 +268,7 @@ export class Proposer {
     if (node !== this.#shared.self.id) mandate.open.noteAcceptance(node, to, this.#shared.now);
     const committed: OpenRun[] = [];
     const last = Math.min(to, window.reach);
-    for (let first = Math.max(from, learner.committed + 1); first <= last; ) {
+    for (let first = Math.max(from, learner.committed + 1); first <= last;) {
       // A membership change may take effect between `from` and `to`, so count the vote separately for each set of voters (epoch).
       const end = Math.min(last, window.epochEnd(first));
       const epoch = window.epochOf(first);

@@ -133,7 +133,7 @@ export class Learner {
   flush(effects: EffectBuffer, applied: RoundNum, isOutdated = false): readonly Proposal[] {
     const proposals: Proposal[] = [];
     if (this.#next !== undefined && this.#next <= this.committed) {
-      for (let next = this.#recent.get(this.#next); next !== undefined; ) {
+      for (let next = this.#recent.get(this.#next); next !== undefined;) {
         proposals.push(next);
         next = next.round < this.committed ? this.#recent.get(next.round + 1) : undefined;
       }

@@ -1,6 +1,6 @@
 // Goal: the default codec encodes a large value in many small parts, which decode to an equal value.
 import test from 'ava';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BytesMap, jsonCodec, StateMap } from '../../../src/index.ts';
 
 const bytes = (length: number) => Uint8Array.from({ length }, (_, index) => (index * 7) & 255);
@@ -57,7 +57,7 @@ test('encodeParts: a small value of any kind is encoded as one part, and round-t
   // The codec refuses the key __proto__.
   const value = fc.jsonValue().filter((json) => !JSON.stringify(json).includes('__proto__'));
   await fc.assert(
-    fc.asyncProperty(value, async (value) => {
+    fc.property(value, async (value) => {
       const parts = [...jsonCodec.encodeParts(value)];
       t.is(parts.length, 1);
       t.deepEqual(await again(parts), jsonCodec.decode(jsonCodec.encode(value)));

@@ -32,8 +32,7 @@ export type BatchResult = number | 'busy' | 'full';
  * empty.
  */
 export type BatchOutcome =
-  | readonly [previous: number, renewal: number, size: number, ...results: BatchResult[]]
-  | readonly [];
+  readonly [previous: number, renewal: number, size: number, ...results: BatchResult[]] | readonly [];
 
 /** An encoded `LeaseBatch`. A node appends it only if the state factories of all members declare `leaseFormats` in their `formats`. */
 export type LeaseBatchEntry = LogEntry<'lease/batch', { readonly bytes: Uint8Array }, BatchOutcome>;

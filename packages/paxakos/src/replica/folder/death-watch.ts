@@ -50,7 +50,7 @@ export class DeathWatch {
    */
   async #watch(name: string, isOld: boolean): Promise<void> {
     const signal = this.#signal;
-    for (let polls = 0, pollsLeft = isOld ? 1 : pollsMax; polls < pollsLeft; ) {
+    for (let polls = 0, pollsLeft = isOld ? 1 : pollsMax; polls < pollsLeft;) {
       const state = await lifeStateOf(this.#folder, name);
       if (state === 'dead') await this.#leases?.endAllOf?.(name, signal);
       else if (state !== 'void') pollsLeft = pollsMax;

@@ -71,7 +71,7 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
       if (error !== undefined || hasFailed) abandon();
     }
   });
-  worker.on('error', (error) => {
+  worker.on('error', (error: Error) => {
     crash = error;
   });
   const stop = (): void => worker.postMessage('stop');
@@ -147,23 +147,14 @@ function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
     defaults: connectionDefaults(),
   };
   const memberModule = task.moduleUrl === undefined ? undefined : threadModule(task.moduleUrl, isLate);
-  const startWith = (execArgv: string[]): Worker => {
-    const { port1, port2: schemaPort } = new MessageChannel();
-    const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
-    // `trackUnmanagedFds: false` lets the storage open files without libuv's pool. It has no effect if the parent is itself a worker thread.
-    const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
-    const worker = new Worker(threadProgram, { ...options, execArgv, transferList: [schemaPort] });
-    answerForSchemas(port1, maps);
-    return worker;
-  };
   const execArgv = threadFlags();
-  try {
-    return startWith(execArgv);
-  } catch (error) {
-    if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
-    // Try again without `--use-system-ca`. In Node.js 22, that flag already applies to all threads, and a thread refuses to be given it.
-    return startWith(execArgv.filter((flag) => !flag.endsWith('use-system-ca')));
-  }
+  const { port1, port2: schemaPort } = new MessageChannel();
+  const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
+  // `trackUnmanagedFds: false` lets the storage open files without libuv's pool. It has no effect if the parent is itself a worker thread.
+  const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
+  const worker = new Worker(threadProgram, { ...options, execArgv, transferList: [schemaPort] });
+  answerForSchemas(port1, maps);
+  return worker;
 }
 
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
