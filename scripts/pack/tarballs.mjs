@@ -7,8 +7,8 @@ import { publicPackagesOf, root } from '../bootstrap.mjs';
 import { writeBundle } from './bundle.mjs';
 import { tarballNameOf } from './contents.mjs';
 
-function ignoreUmask({ stat }) {
-  stat.mode = (stat.mode & ~0o777) | (stat.mode & 0o100 ? 0o755 : 0o644);
+function ignoreUmask(entry) {
+  entry.mode = entry.mode & 0o100 ? 0o755 : 0o644;
 }
 
 /** Archives the files of a folder. Equal files give equal bytes, so the checksum in the lock file of a user stays valid. */

@@ -6,10 +6,9 @@ import { join } from 'node:path';
 import { listSync } from 'tar';
 
 function manifestIn(file) {
-  const chunks = [];
-  const onReadEntry = (entry) => entry.on('data', (chunk) => chunks.push(chunk));
-  listSync({ file, onReadEntry }, ['package/package.json']);
-  return JSON.parse(Buffer.concat(chunks).toString());
+  let text;
+  listSync({ file, onEntry: (entry) => (text = entry.text()) }, ['package/package.json']);
+  return JSON.parse(text);
 }
 
 /** Resolves to the address of the registry, which runs until the end of the test. */

@@ -48,7 +48,7 @@ for (const { manifest } of publicPackages) {
     const files = [];
     listSync({
       file: tarballs.get(name),
-      onReadEntry: ({ path }) => files.push(path.replace(/^package\//, '')),
+      onEntry: ({ path }) => files.push(path.replace(/^package\//, '')),
     });
     for (const file of ['package.json', 'README.md', 'LICENSE']) t.true(files.includes(file), `lacks ${file}`);
     const strays = files.filter(
