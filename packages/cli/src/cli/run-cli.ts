@@ -81,7 +81,7 @@ function createProgram(): Command {
       optionTerm: ({ flags }) => flags.replace(' [yes|no]', ''),
       optionDescription: ({ description }) => description,
     })
-    // Let Commander accept excess arguments, because its error would not name them. The hook below refuses them instead.
+    // Let Commander accept excess arguments, so that the hook below refuses them with a remedy.
     .allowExcessArguments()
     .hook('preAction', (_program, { args, registeredArguments }) => {
       const extra = registeredArguments.at(-1)?.variadic ? undefined : args[registeredArguments.length];

@@ -87,7 +87,6 @@ export function seedOf(bytes: Uint8Array): number {
 /** Returns true if two arrays contain the same bytes. */
 export function isSame(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
-  // Node.js 20 optimises `length`, but not `byteLength`.
   for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
   return true;
 }

@@ -6,7 +6,12 @@ if (typeof Uint8Array.fromBase64 !== 'function')
     'this runtime lacks Uint8Array.fromBase64, which paxakos needs: use Node.js 26 or newer, or a current browser',
   );
 
-/** Decodes base64. Throws an `InvalidError` for any text that `Uint8Array.prototype.toBase64` could not have produced. */
+/** Encodes bytes in padded base64, even if their class has a `toBase64` of its own. */
+export function toBase64(bytes: Uint8Array): string {
+  return Uint8Array.prototype.toBase64.call(bytes);
+}
+
+/** Decodes base64. Throws an `InvalidError` for any text that `toBase64` could not have produced. */
 export function fromBase64(text: string): Uint8Array {
   let bytes: Uint8Array;
   try {

@@ -3,6 +3,7 @@
 // The layout is `magic`, and then blocks. A block is its length in four bytes (little-endian), and its content. The first block is the JSON, with a
 // placeholder for each long byte array. The further blocks are those arrays, in the order of their placeholders.
 import { InvalidError } from '../contracts/index.ts';
+import { toBase64 } from './base64.ts';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
 /** The version of the formats of entries, snapshots and maps from which they may contain the binary form. */
@@ -83,7 +84,7 @@ export class BlockReader {
 
 /** Replaces each placeholder in JSON with the base64 of the next byte array. No string contains a placeholder, because JSON escapes its quotes. */
 export function withBase64(text: string, next: () => Uint8Array): string {
-  return text.replaceAll('{"$bytes":1}', () => `{"$bytes":"${next().toBase64()}"}`);
+  return text.replaceAll('{"$bytes":1}', () => `{"$bytes":"${toBase64(next())}"}`);
 }
 
 /** Converts the binary form to the text form, for a reader that knows only JSON. Returns any other bytes as they are. */

@@ -1,4 +1,4 @@
-import { fromBase64 } from '../bytes/base64.ts';
+import { fromBase64, toBase64 } from '../bytes/base64.ts';
 import { BinaryBlocks, BlockReader, isBinaryForm, withBase64 } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
@@ -133,7 +133,7 @@ export function escaped(value: unknown, path: Path, isState = false): unknown {
       if (Array.isArray(value)) return escapedArray(value, path, isState);
       // Most objects are literals, which need none of the slower checks below.
       if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path, isState);
-      if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: value.toBase64() } : new LongBytes(value);
+      if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: toBase64(value) } : new LongBytes(value);
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path, isState) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path, isState) };
       if (isPlain(value)) return escapedObject(value, path, isState);

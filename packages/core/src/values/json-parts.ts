@@ -1,3 +1,4 @@
+import { toBase64 } from '../bytes/base64.ts';
 import { BinaryBlocks } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import { encodeUtf8 } from '../bytes/utf8.ts';
@@ -105,7 +106,7 @@ function dividedPartOf(bytes: Uint8Array): DividedPart {
   function* pieces(): Generator<Uint8Array> {
     yield head;
     for (let at = 0; at < bytes.length; at += chunkBytes)
-      yield encodeUtf8(bytes.subarray(at, at + chunkBytes).toBase64());
+      yield encodeUtf8(toBase64(bytes.subarray(at, at + chunkBytes)));
     yield tail;
   }
   return { length: head.length + 4 * Math.ceil(bytes.length / 3) + tail.length, pieces: pieces() };

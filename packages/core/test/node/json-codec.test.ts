@@ -145,6 +145,15 @@ test('H67: jsonCodec: throws on bytes that are not JSON, not UTF-8 or malformed 
   t.throws(() => jsonCodec.decode(Uint8Array.of(0x22, 0xff, 0x22)));
 });
 
+test('jsonCodec: ignores the toBase64 of a subclass', (t) => {
+  class UrlSafe extends Uint8Array {
+    override toBase64(): string {
+      return super.toBase64({ alphabet: 'base64url' });
+    }
+  }
+  for (const length of [3, 600]) t.deepEqual(again(new UrlSafe(length).fill(255)), new Uint8Array(length).fill(255));
+});
+
 test('jsonCodec: refuses to load on a runtime that could not decode bytes', (t) => {
   const program = `delete Uint8Array.fromBase64; await import('${import.meta.resolve('../../src/values/json-codec.js')}');`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
