@@ -61,7 +61,8 @@ async function runSlowTiers(tasks, signal) {
 async function runKeepingLogs(task, args) {
   const options = { cwd: root, env: environment(), encoding: 'utf8', maxBuffer: Infinity };
   const plan = spawnSync(turboPath(), ['run', task, '--dry=json', ...args], options);
-  const planned = plan.status === 0 ? JSON.parse(plan.stdout).tasks : [];
+  if (plan.status !== 0) throw new Error(`turbo cannot plan ${task}: ${plan.stderr}`);
+  const planned = JSON.parse(plan.stdout).tasks;
   const moves = stepsOf([task]).flatMap(({ name, log }) =>
     planned.filter((each) => each.package === name).map(({ logFile }) => [join(root, logFile), log]),
   );
@@ -216,11 +217,11 @@ function plannedReleases() {
   return releases.filter(({ type }) => type !== 'none').map(({ name }) => name);
 }
 
-/** Takes the place of `changeset publish`. The release workflow reads the new tags from the output. */
+/** Takes the place of `changeset publish`. `git-tag` tells the release workflow about the new tags. */
 async function publish(flags) {
   const { publishPackages } = await import('./pack/publish.mjs');
   await publishPackages(flags.filter((flag) => flag !== '--no-git-tag'));
-  return flags.includes('--no-git-tag') || flags.includes('--dry-run') ? 0 : run(binPath('changeset'), ['tag']);
+  return flags.includes('--no-git-tag') || flags.includes('--dry-run') ? 0 : run(binPath('changeset'), ['git-tag']);
 }
 
 /** Applies the changesets. Also raises each other package whose tarball changes, and updates the manifests. */
@@ -236,7 +237,7 @@ async function version(args) {
     const raised = [...before.keys()].filter((name) => before.get(name) !== first.get(name));
     // A raised carrier may be carried too. One that an earlier round has raised needs no second version.
     while (addCarriersChangeset([...raised, ...plannedReleases()]));
-    const code = await run(binPath('changeset'), args);
+    const code = await run(binPath('changeset'), [...args, '--allow-no-changes']);
     if (code !== 0) return code;
     // A peer that this round has raised can concern a package of an earlier round.
     raisePeerRanges(first);

@@ -32,15 +32,14 @@ jobs:
           node-version: 26
       - run: npm run build
       - id: changesets
-        uses: changesets/action@v1
+        uses: changesets/action@v2
         with:
-          version: npm run changeset -- version
-          commit: "chore: release"
-          title: "chore: release"
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          version-script: npm run changeset -- version
+          commit-message: "chore: release"
+          pr-title: "chore: release"
+          github-token: ${{ secrets.GITHUB_TOKEN }}
       - id: unpublished
-        if: ${{ steps.changesets.outputs.hasChangesets == 'false' }}
+        if: ${{ steps.changesets.outputs['has-changesets'] == 'false' }}
         run: |
           count=$(node scripts/pack/count-unpublished.mjs)
           echo "count=$count" >> "$GITHUB_OUTPUT"
@@ -81,10 +80,13 @@ jobs:
         with:
           node-version: 26
       - run: npm run build
-      - uses: changesets/action@v1
+      # npm replaces the variable when it reads the file, so the token is not written to the disk.
+      - run: |
+          npm config set "$(npm config get registry | cut -d: -f2-):_authToken" '${NPM_TOKEN}'
+      - uses: changesets/action@v2
         with:
-          publish: npm run changeset -- publish
+          publish-script: npm run changeset -- publish
+          github-token: ${{ secrets.GITHUB_TOKEN }}
         env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_CONFIG_PROVENANCE: true
