@@ -76,17 +76,18 @@ jobs:
       id-token: write
     steps:
       - uses: actions/checkout@v6
+      - id: npm
+        run: echo "url=$(npm config get registry)" >> "$GITHUB_OUTPUT"
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+          # With this address, the action lets npm log in with NODE_AUTH_TOKEN.
+          registry-url: ${{ steps.npm.outputs.url }}
       - run: npm run build
-      # npm replaces the variable when it reads the file, so the token is not written to the disk.
-      - run: |
-          npm config set "$(npm config get registry | cut -d: -f2-):_authToken" '${NPM_TOKEN}'
       - uses: changesets/action@v2
         with:
           publish-script: npm run changeset -- publish
           github-token: ${{ secrets.GITHUB_TOKEN }}
         env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_CONFIG_PROVENANCE: true
