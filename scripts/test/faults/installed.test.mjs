@@ -110,7 +110,8 @@ for (const [manager, source, install] of installs) {
     t.deepEqual(codeIn(project.folder), codeIn(application));
     t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
     project.write('report.ts', firstProgram());
-    await project.run(t, ...readmeCommands('npx tsc --init', tutorialPage), 'npx tsc');
+    const [installTypeScript] = readmeCommands('npx tsc --init', tutorialPage);
+    await project.run(t, installTypeScript, 'npx tsc --module nodenext --target esnext --types node report.ts');
     t.deepEqual(await runJob(project.folder, ['node', 'report.ts']), cleanRun);
     t.deepEqual(proxy.asked, []);
   });
