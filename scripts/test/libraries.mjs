@@ -43,8 +43,6 @@ export const libraries = [
     checkOf: () => ({
       folder: 'packages/transport-nats',
       files: ['faults/conformance', 'faults/reconnect'],
-      // From 3.5 on, the driver distrusts the servers that a greeting names before TLS begins. The README of the transport says so.
-      without: ['tls: a server that was discovered'],
     }),
   },
   {

@@ -60,10 +60,11 @@ for (const name of ['bus.test', '127.0.0.1']) {
     const [issued, route] = [await issue(t, name), await freePort()];
     const cluster = (rest: string) => `${tlsConfig(issued)}\ncluster { name: test, ${rest} }`;
     const first = await serve(t, cluster(`listen: "127.0.0.1:${route}"`));
-    await serve(t, cluster(`listen: "127.0.0.1:${await freePort()}", routes: ["nats-route://127.0.0.1:${route}"]`));
     const options = { servers: `${name}:${first.port}`, tls: { caFile: issued.certificateFile } };
-    await until(t, 'the first server announces the second', announces(first.port));
     const a = await openNode(t, 'a', options);
+    // The driver distrusts the servers that a greeting names before TLS begins, so the second server joins later.
+    await serve(t, cluster(`listen: "127.0.0.1:${await freePort()}", routes: ["nats-route://127.0.0.1:${route}"]`));
+    await until(t, 'the first server announces the second', announces(first.port));
     await first.kill();
     await reports(t, a, 'reconnected');
   });
