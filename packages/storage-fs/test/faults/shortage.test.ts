@@ -65,9 +65,10 @@ for (const [code, forMs] of cases(
       t.is(run.disk.openFiles, 0, textOf(first, at));
       for (const { reason } of run.troubles) reported.add(/could not ([a-z ]+) \(/.exec(reason)?.[1] ?? 'recovered');
     }
-    // A disk that is full for one call only fails the segment that is made in advance. The log then makes it again, without a wait.
-    t.is(reported.has('continue the log'), code !== 'ENOSPC' || forMs > 0);
-    const ofSpace = ['delete an old file', 'prepare the next log file', 'recovered', 'store a snapshot'];
+    // If a segment of the usual size does not fit, a small one takes its place. So only a disk that stays full troubles the log.
+    for (const each of ['continue the log', 'prepare the next log file'])
+      t.is(reported.has(each), code !== 'ENOSPC' || forMs > 0, each);
+    const ofSpace = ['delete an old file', 'recovered', 'store a snapshot'];
     const others = ['read a file', 'record the length of the log'];
     for (const each of code === 'ENOSPC' ? ofSpace : [...ofSpace, ...others, 'write a note'])
       t.true(reported.has(each), each);
