@@ -71,7 +71,7 @@ test.serial('a package manager cannot publish the folder of a package', async (t
 });
 
 test.serial('the command of the release workflow publishes each version once', async (t) => {
-  const [, command] = / publish: (.*)/.exec(textOf('.github/workflows/release.yml'));
+  const [, command] = / publish-script: (.*)/.exec(textOf('.github/workflows/release.yml'));
   const [, counter] = /count=\$\((.*)\)/.exec(textOf('.github/workflows/release.yml'));
   for (const count of [publicPackages.length, 0]) {
     t.is(await succeeds(t, 'sh', ['-c', `${counter} --registry=${url}`], { env: publishing }), `${count}\n`);
