@@ -1,4 +1,4 @@
-import { isIP } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import type { NatsConnectionImpl, NodeConnectionOptions } from '@nats-io/transport-node';
 import { serverNameOf } from '@paxakos/settings';
 import { attempt } from './attempt.ts';
@@ -36,6 +36,7 @@ export function guardReconnections(
       await attempt(client, names, signal, async (options) => {
         Object.assign(protocol.options, options);
         await dial(target);
+        keepErrorListener(protocol);
         return { close: async () => protocol.transport.discard() };
       });
     } catch (cause) {
@@ -44,7 +45,19 @@ export function guardReconnections(
     }
     if (isName) lastName = hostname;
   };
+  keepErrorListener(protocol);
   surviveAuthenticator(protocol);
+}
+
+/**
+ * Keeps a listener for errors on the present socket. Each version of the client removes all listeners when it gives a socket up. If a write has
+ * just failed, for example because the server has closed the connection, the pending `error` event would then end the process.
+ */
+function keepErrorListener({ transport }: Protocol): void {
+  const { socket } = transport as { readonly socket?: Socket };
+  if (socket === undefined) return;
+  const removeAll = socket.removeAllListeners.bind(socket);
+  socket.removeAllListeners = (...events: [name?: string | symbol]) => removeAll(...events).on('error', () => {});
 }
 
 /**
