@@ -74,9 +74,13 @@ export class Verification {
     say(`starts ${task.name}`);
     const outcome = await task.run(log).catch((error) => ({ passed: 0, skips: [], problems: [String(error)] }));
     if (signal.aborted) return;
-    if (this.#edited([task]).length > 0) return say(`stays open, because its files were edited: ${task.name}`);
-    this.#outcomes.set(task, outcome);
-    if (outcome.problems.length > 0) return say([`FAILED ${task.name}: see ${log}`, ...outcome.problems].join('\n'));
+    const isEdited = this.#edited([task]).length > 0;
+    const hasFailed = outcome.problems.length > 0;
+    if (!isEdited) this.#outcomes.set(task, outcome);
+    // An edit may have nothing to do with the failure, so the failure shows in any case.
+    if (hasFailed) say([`FAILED ${task.name}: see ${log}`, ...outcome.problems].join('\n'));
+    if (isEdited) say(`stays open, because its files were edited: ${task.name}`);
+    if (hasFailed || isEdited) return;
     const record = this.#recordOf(task);
     writeFileSync(`${record}.tmp`, JSON.stringify(outcome), { flush: true });
     renameSync(`${record}.tmp`, record);

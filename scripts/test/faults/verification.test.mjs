@@ -14,8 +14,9 @@ function project(t) {
   const write = (name, text) => writeFileSync(join(repository, name), text);
   git('init', '--quiet');
   for (const [name, text] of Object.entries({ '.gitignore': '.tools', a: '', b: '' })) write(name, text);
+  const lines = [];
   async function verify(during = () => {}) {
-    const [ran, lines, interruption] = [[], [], new AbortController()];
+    const [ran, interruption] = [[], new AbortController()];
     const taskOf = (name) => ({
       name,
       lane: name,
@@ -36,7 +37,7 @@ function project(t) {
     );
     return { passes, ran: ran.join(), totals: lines.at(-1) };
   }
-  return { repository, git, write, verify };
+  return { repository, git, lines, write, verify };
 }
 
 test('verify: goes on after a failure, repeats only the failed task, and counts remembered results', async (t) => {
@@ -76,6 +77,12 @@ test('verify: neither passes nor remembers a task whose files are edited during 
   t.like(await verify(), { passes: false, ran: 'a' });
   write('a', 'mended');
   t.like(await verify(() => write('b', 'bug')), { passes: false, ran: 'a' });
+});
+
+test('verify: shows the failure of a task whose files are edited during the run', async (t) => {
+  const { lines, write, verify } = project(t);
+  await verify(() => write('a', 'bug'));
+  t.regex(lines.join('\n'), /FAILED a: see .*\nbug\n.*stays open, because its files were edited: a\n/);
 });
 
 test('changedSince: lists edited and new files, and notices a missing commit', (t) => {
