@@ -154,13 +154,13 @@ if (isVerifying)
         calls: ['done', 'done', 'done', 'done', 'PAXAKOS_FORBIDDEN', 'failed', 1, 2, 1, 1],
         operations: ['queues.push', 'queues.take', 'queues.size'],
         metrics: ['paxakos_queue_pushes_total 4', 'paxakos_queue_jobs 2'],
-        firstPage: { items: [{ name: 'mail', summary: { jobs: 1 }, value: 1 }], hasMore: true, isStale: false },
+        firstPage: { items: [{ name: 'mail', summary: { jobs: 1 }, value: 3 }], hasMore: true, isStale: false },
         nextPage: { items: [{ name: 'secret', summary: { jobs: 1 }, value: 4 }], hasMore: false, isStale: false },
         firstItems: { elections: 'cron', schedules: 'report', presence: 'api', queues: 'mail' },
       });
       const off = JSON.parse(await project.run(t, 'PAXAKOS_FLAG_QUEUES=false node program.js'));
       t.deepEqual([...new Set(off.calls), ...off.metrics], ['PAXAKOS_DECORATION_DISABLED']);
-      t.like(off.plain, { code: 'PAXAKOS_ADMIN_NOT_FOUND' });
+      t.like(off.firstPage, { code: 'PAXAKOS_ADMIN_NOT_FOUND' });
     },
   );
 
