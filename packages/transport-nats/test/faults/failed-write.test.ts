@@ -42,7 +42,8 @@ for (const name of ['plain', 'tls'])
     t.teardown(() => server[Symbol.asyncDispose]());
     const relay = await relayTo(t, server.port);
     const security = name === 'tls' ? { tls: { ca: certificate } } : {};
-    const a = await openNode(t, 'a', { servers: relay.url, name, ...security });
+    // On a busy machine, unanswered pings must not end the connection before the relay does.
+    const a = await openNode(t, 'a', { servers: relay.url, name, maxPingOut: 1_000, ...security });
     const b = await openNode(t, 'b', { servers: server.url, ...security });
     const connection = connections.get(name) as NatsConnectionImpl;
     for (const which of ['the first socket', 'the socket of a reconnection']) {
