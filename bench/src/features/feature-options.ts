@@ -12,6 +12,8 @@ export interface FeatureOptions {
   readonly vias: readonly Via[];
   /** Multiplies the duration of each turn. Below 1, it also shrinks the inputs. */
   readonly scale: number;
+  /** The number of turns that count, instead of that of each row. */
+  readonly turns: number | undefined;
   /** The folder of the build to measure, instead of the workspace. */
   readonly tarballs: string | undefined;
   /** The folder of a second build to measure. */
@@ -24,10 +26,11 @@ export const featureFlags = {
   features: { type: 'boolean' },
   via: { type: 'string' },
   against: { type: 'string' },
+  turns: { type: 'string' },
   write: { type: 'boolean' },
 } as const;
 
-type Values = Partial<Record<'only' | 'via' | 'tarballs' | 'against', string>> & { readonly scale: string };
+type Values = Partial<Record<'only' | 'via' | 'tarballs' | 'against' | 'turns', string>> & { readonly scale: string };
 
 export const allRows: readonly Row[] = [...callRows, ...jobRows, ...operatorRows, ...storeRows, ...processRows];
 
@@ -64,6 +67,7 @@ export function featureOptionsOf(values: Values, given: readonly string[]): Feat
     rows: allRows.filter(({ name }) => names.includes(name)),
     vias: select('via', values.via, vias),
     scale,
+    turns: values.turns === undefined ? undefined : positive('turns', values.turns),
     tarballs: values.tarballs,
     against: values.against,
     write,

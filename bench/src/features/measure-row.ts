@@ -1,6 +1,7 @@
 import type { Build } from '../build.ts';
 import { median } from '../compare/report.ts';
 import { Scope } from '../scope.ts';
+import type { FeatureOptions } from './feature-options.ts';
 import type { Row, Turn } from './row.ts';
 import type { Stage, Via } from './stage.ts';
 
@@ -16,13 +17,13 @@ export interface Result {
   readonly via: Via;
   readonly own: number;
   readonly peer: number;
-  /** The figure of the second build. */
-  readonly other: number | undefined;
+  /** The figure of the second build, and the median ratio of the first build to the second within a round of turns. */
+  readonly other: { readonly figure: number; readonly ratio: number } | undefined;
 }
 
 const turnMs = 130;
 /** The turns that count. */
-const [turns, turnsWithTarget] = [3, 5];
+const [turnsWithoutTarget, turnsWithTarget] = [3, 5];
 
 /** The engine optimises the code of a call only after thousands of calls. A slow call stops warming up at the time limit. */
 const warmUpOperations = 10_000;
@@ -37,12 +38,18 @@ async function warm(turn: Turn, msMax: number): Promise<void> {
     operations += turnMs / (await turn(turnMs));
 }
 
+/** Compares neighbouring turns, because the speed of a shared machine can change by half within seconds. */
+function comparisonOf(own: readonly number[], other: readonly number[]): Result['other'] {
+  const ratios = other.map((figure, round) => (own[round] as number) / figure);
+  return { figure: median(other), ratio: median(ratios) };
+}
+
 /** Measures a row. The peer, the interfaces and the builds take turns, so that a change in the machine's speed affects all alike. */
 export async function measureRow(
   row: Row,
   vias: readonly Via[],
   [peer, ...builds]: readonly [peer: System, ...builds: System[]],
-  scale: number,
+  { scale, turns }: Pick<FeatureOptions, 'scale' | 'turns'>,
 ): Promise<readonly Result[]> {
   const sized = (count: number): number => Math.max(2, Math.ceil(count * Math.min(scale, 1)));
   const contenders: { readonly scope: Scope; turn?: Turn; readonly figures: number[] }[] = [];
@@ -57,14 +64,18 @@ export async function measureRow(
     const ofVias: (readonly number[])[][] = vias.map(() => []);
     for (const [at, via] of vias.entries())
       for (const system of builds) ofVias[at]?.push(await enter(system, via, false));
-    const counted = row.coldTurns ?? (row.target === undefined ? turns : turnsWithTarget);
+    const usualTurns = row.coldTurns ?? (row.target === undefined ? turnsWithoutTarget : turnsWithTarget);
+    const counted = turns ?? usualTurns * Math.min(scale, 1);
     if (row.coldTurns === undefined && scale >= 1)
       for (const { turn } of contenders) await warm(turn as Turn, warmUpMsOf(row));
-    for (let round = 0; round < counted * Math.min(scale, 1); round += 1)
+    for (let round = 0; round < counted; round += 1) {
       for (const { turn, figures } of contenders) figures.push(await (turn as Turn)(turnMs * scale));
+      // A turn shares the machine with the clean-up of the turn before it, so no system may always follow the same one.
+      contenders.reverse();
+    }
     return vias.map((via, at) => {
-      const [own, other] = (ofVias[at] ?? []).map(median);
-      return { row, via, own: own as number, other, peer: median(ofPeer) };
+      const [own = [], other] = ofVias[at] ?? [];
+      return { row, via, own: median(own), other: other && comparisonOf(own, other), peer: median(ofPeer) };
     });
   } finally {
     for (const { scope } of contenders) await scope[Symbol.asyncDispose]();

@@ -16,7 +16,7 @@ export async function printFeatures(options: FeatureOptions): Promise<void> {
   const warning = isMachineBusy() ? '. **These figures are provisional: other work occupied the processors**' : '';
   await using installations = new Scope();
   await using scope = new Scope();
-  const { tarballs, against, scale } = options;
+  const { tarballs, against } = options;
   const builds = [
     tarballs === undefined ? workspace : installBuild(installations, 'tarballs', tarballs),
     ...(against === undefined ? [] : [installBuild(installations, 'against', against)]),
@@ -31,7 +31,7 @@ export async function printFeatures(options: FeatureOptions): Promise<void> {
     if (vias.length === 0) continue;
     console.error(`${Math.round((performance.now() - startedAt) / 1_000)} s: ${row.name}`);
     try {
-      results.push(...(await measureRow(row, vias, [peer, ...own], scale)));
+      results.push(...(await measureRow(row, vias, [peer, ...own], options)));
     } catch (error) {
       console.error(`${row.name} has failed: ${(error as Error).message}`);
       failed.push(row.name);

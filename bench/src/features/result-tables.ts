@@ -20,9 +20,9 @@ function targetOf(result: Result): string {
   return `${target}: ${ratioOf(result) <= target ? 'met' : 'MISSED'}`;
 }
 
-function changeOf({ row, own, other }: Result): string[] {
+function changeOf({ row, other }: Result): string[] {
   if (other === undefined) return [];
-  return [amountOf(row, other), `${(own / other).toFixed(2)}${own / other > noise ? ' WORSE' : ''}`];
+  return [amountOf(row, other.figure), `${other.ratio.toFixed(2)}${other.ratio > noise ? ' WORSE' : ''}`];
 }
 
 /** Returns a table with a line for each result. The highest ratio comes first. */

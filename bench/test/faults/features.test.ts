@@ -36,7 +36,8 @@ test.serial('bench: --features times the selected rows through each interface, b
 });
 
 test.serial('bench: --against adds the figure of a second build', async (t) => {
-  t.deepEqual(await measured(3, '--only', 'set-1', '--via', 'startNode', '--against', clone), ['set-1 startNode']);
+  const row = ['--only', 'set-1', '--via', 'startNode'];
+  t.deepEqual(await measured(3, ...row, '--against', clone, '--turns', '2'), ['set-1 startNode']);
 });
 
 test('bench: the highest ratio comes first, with its target and with the change since the other build', (t) => {
