@@ -144,7 +144,7 @@ export function writeCodeUnits(writer: ByteWriter, text: string): void {
 export function readCodeUnits(reader: ByteReader): string {
   const length = reader.varint();
   if (length > textMax || length > reader.remaining) throw new MalformedError('a string is too long');
-  const units: number[] = [];
+  const units = new Array<number>(length);
   for (let at = 0; at < length; at += 1) {
     const unit = reader.varint();
     if (unit > 0xffff) throw new MalformedError('an integer is not a code unit');

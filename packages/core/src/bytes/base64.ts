@@ -1,10 +1,14 @@
 import { InvalidError } from '../contracts/index.ts';
+import { scratch, shortLengthMax } from './short-bytes.ts';
 
 // npm only warns about `engines`. A member on an older runtime would start, and then fail to decode an entry that the others apply.
 if (typeof Uint8Array.fromBase64 !== 'function')
   throw new Error(
     'this runtime lacks Uint8Array.fromBase64, which paxakos needs: use Node.js 26 or newer, or a current browser',
   );
+
+const strictly = { lastChunkHandling: 'strict' } as const;
+const shortTextLengthMax = (shortLengthMax / 3) * 4;
 
 /** Encodes bytes in padded base64, even if their class has a `toBase64` of its own. */
 export function toBase64(bytes: Uint8Array): string {
@@ -15,7 +19,10 @@ export function toBase64(bytes: Uint8Array): string {
 export function fromBase64(text: string): Uint8Array {
   let bytes: Uint8Array;
   try {
-    bytes = Uint8Array.fromBase64(text, { lastChunkHandling: 'strict' });
+    bytes =
+      text.length <= shortTextLengthMax
+        ? scratch.slice(0, scratch.setFromBase64(text, strictly).written)
+        : Uint8Array.fromBase64(text, strictly);
   } catch (error) {
     throw error instanceof SyntaxError ? malformed(text) : error;
   }

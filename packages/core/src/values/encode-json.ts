@@ -102,7 +102,8 @@ export function decodeJson(bytes: Uint8Array, depth = 0, isState = false): unkno
   const blocks = isBinaryForm(bytes) ? new BlockReader(bytes) : undefined;
   const text = decodeUtf8(blocks?.next() ?? bytes);
   const parsed: unknown = JSON.parse(text);
-  const value = mayHoldSpecialKeys(text) ? restored(parsed, depth, { isState, blocks }) : parsed;
+  const value =
+    typeof parsed === 'object' && mayHoldSpecialKeys(text) ? restored(parsed, depth, { isState, blocks }) : parsed;
   blocks?.end();
   return value;
 }
@@ -186,7 +187,8 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
   checkKeys(object, path);
   const properties = object as Readonly<Record<string, unknown>>;
   let hasUndefined = false;
-  let changes: Map<string, [string, unknown]> | undefined;
+  let hasEscapedKey = false;
+  let copy: Record<string, unknown> | undefined;
   for (const key in properties) {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
@@ -199,14 +201,14 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
     const plain = item === undefined ? undefined : escaped(item, path, isState);
     path.pop();
     hasUndefined ||= item === undefined;
-    const plainKey = isSpecial && likeSpecialKey.test(key) ? `$${key}` : key;
-    if (plain === item && plainKey === key) continue;
-    changes ??= new Map();
-    changes.set(key, [plainKey, plain]);
+    hasEscapedKey ||= isSpecial && likeSpecialKey.test(key);
+    if (plain === item) continue;
+    copy ??= { ...properties };
+    copy[key] = plain;
   }
   const listsUndefined = isState && hasUndefined;
-  if (changes === undefined && !listsUndefined) return object;
-  const changed = Object.entries(properties).map((property) => changes?.get(property[0]) ?? property);
+  if (!hasEscapedKey && !listsUndefined) return copy ?? object;
+  const changed = Object.entries(copy ?? properties).map(([key, item]) => [escapedKey(key), item] as const);
   return Object.fromEntries(listsUndefined ? withUndefinedListed(changed, properties) : changed);
 }
 
@@ -221,6 +223,8 @@ export function checkKeys(value: object, path: Path): void {
   const key = Object.keys(value).at(-1) as string;
   throw refused(Reflect.get(value, key), [...path, key], 'JSON keeps only the items of an array; use an object');
 }
+
+const escapedKey = (key: string): string => (likeSpecialKey.test(key) ? `$${key}` : key);
 
 const isSpecialKey = (key: string): boolean => key.startsWith('$') || key === '__proto__';
 

@@ -145,6 +145,16 @@ test('H67: jsonCodec: throws on bytes that are not JSON, not UTF-8 or malformed 
   t.throws(() => jsonCodec.decode(Uint8Array.of(0x22, 0xff, 0x22)));
 });
 
+test('jsonCodec: decodes byte arrays of each length into memory of their own, and refuses flawed base64 of each length', (t) => {
+  const arrays = Array.from({ length: 100 }, (_, length) => new Uint8Array(length).fill(length));
+  t.deepEqual(jsonCodec.decode(jsonCodec.encode(arrays)), arrays);
+  for (let groups = 0; groups < 30; groups += 1)
+    for (const end of ['QQ', 'QR==', 'QQ==QQ==', 'QUJD    ', 'QUJ-']) {
+      const json = JSON.stringify({ $bytes: 'QUJD'.repeat(groups) + end });
+      t.throws(() => jsonCodec.decode(new TextEncoder().encode(json)), { code: 'PAXAKOS_INVALID' }, json);
+    }
+});
+
 test('jsonCodec: ignores the toBase64 of a subclass', (t) => {
   class UrlSafe extends Uint8Array {
     override toBase64(): string {

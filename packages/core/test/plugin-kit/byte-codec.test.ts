@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
 import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
 import { crc32, useNativeCrc32 } from '../../src/bytes/crc32.ts';
-import { decodeUtf8, encodeUtf8, isWellFormed } from '../../src/bytes/utf8.ts';
+import { decodeUtf8, encodeUtf8, isText } from '../../src/bytes/utf8.ts';
 import { node, number } from '../communicator/arbitraries.ts';
 
 function written(write: (writer: ByteWriter) => void): ByteReader {
@@ -64,9 +64,19 @@ test('H67: a string that is too long, truncated or not UTF-8 is refused', (t) =>
   t.throws(() => new ByteWriter().text('éé', 3), { instanceOf: RangeError });
 });
 
-test('isWellFormed: returns false for a string with a lone surrogate', (t) => {
-  t.true(isWellFormed('a😀é'));
-  t.false(isWellFormed('a\ud83d'));
+test('isText: returns false for a string with a lone surrogate', (t) => {
+  t.true(isText('a😀é', 100));
+  t.false(isText('a\ud83d', 100));
+});
+
+test('decodeUtf8: decodes only the given range of a short or a long array, whatever it has decoded before', (t) => {
+  for (let length = 70; length >= 4; length -= 1) {
+    const text = `<é${String(length % 10).repeat(length - 4)}>`;
+    const bytes = new TextEncoder().encode(text);
+    t.is(decodeUtf8(bytes), text);
+    t.is(decodeUtf8(bytes, 1, length - 1), text.slice(1, -1));
+    t.throws(() => decodeUtf8(bytes.subarray(0, 2)), { instanceOf: TypeError });
+  }
 });
 
 test('nodes and coordination numbers round-trip', async (t) => {

@@ -157,7 +157,8 @@ export class MapFormat<Value> {
 
   /** Returns a change or an item with the defaults of the schema. Returns a promise only if the schema does. */
   read(change: MapChange): KeyChange<Value> | Promise<KeyChange<Value>> {
-    const [schema, { key, value: bytes, version }] = [this.#schema, change];
+    const schema = this.#schema;
+    const { key, value: bytes, version } = change;
     if (schema === undefined || bytes === undefined) return this.decoded(change);
     return andThen(
       () => schema.read(bytes),

@@ -55,10 +55,11 @@ export function valueOfMajority(
   best: 'least' | 'greatest',
   voteOf: (node: NodeId) => ValuedVote | undefined,
 ): number | undefined {
-  const values = epoch.members.flatMap(({ id }) => {
+  const values: number[] = [];
+  for (const { id } of epoch.members) {
     const vote = voteOf(id);
-    return vote !== undefined && votesIn(epoch, id, vote.incarnation) ? vote.value : [];
-  });
+    if (vote !== undefined && votesIn(epoch, id, vote.incarnation)) values.push(vote.value);
+  }
   return values.sort((a, b) => (best === 'least' ? a - b : b - a))[majorityOf(epoch.members.length) - 1];
 }
 
