@@ -24,7 +24,7 @@ async function measured(figures: number, ...args: string[]): Promise<string[]> {
 
 const resultOf = (name: string, own: number, other: number): Result => {
   const row = allRows.find((each) => each.name === name) as Row;
-  return { row, via: 'startReplica', own, peer: 1, other };
+  return { row, via: 'startReplica', own, peer: 1, other: { figure: other, ratio: own / other } };
 };
 
 test.serial('bench: --features times the selected rows through each interface, beside their peers', async (t) => {
