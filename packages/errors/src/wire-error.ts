@@ -144,6 +144,7 @@ export function writeCodeUnits(writer: ByteWriter, text: string): void {
 export function readCodeUnits(reader: ByteReader): string {
   const length = reader.varint();
   if (length > textMax || length > reader.remaining) throw new MalformedError('a string is too long');
+  // oxlint-disable-next-line unicorn/no-new-array -- an array that grows, or one from `Array.from`, slows each listing of keys down
   const units = new Array<number>(length);
   for (let at = 0; at < length; at += 1) {
     const unit = reader.varint();

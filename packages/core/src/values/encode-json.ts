@@ -188,7 +188,7 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
   const properties = object as Readonly<Record<string, unknown>>;
   let hasUndefined = false;
   let hasEscapedKey = false;
-  let copy: Record<string, unknown> | undefined;
+  let changes: [key: string, plain: unknown][] | undefined;
   for (const key in properties) {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
@@ -203,13 +203,21 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
     hasUndefined ||= item === undefined;
     hasEscapedKey ||= isSpecial && likeSpecialKey.test(key);
     if (plain === item) continue;
-    copy ??= { ...properties };
-    copy[key] = plain;
+    changes ??= [];
+    changes.push([key, plain]);
   }
+  // Copy only now, because a getter may have set another property.
+  const copy = changes && changedCopy(properties, changes);
   const listsUndefined = isState && hasUndefined;
   if (!hasEscapedKey && !listsUndefined) return copy ?? object;
   const changed = Object.entries(copy ?? properties).map(([key, item]) => [escapedKey(key), item] as const);
   return Object.fromEntries(listsUndefined ? withUndefinedListed(changed, properties) : changed);
+}
+
+function changedCopy(object: object, changes: readonly (readonly [string, unknown])[]): object {
+  const copy: Record<string, unknown> = { ...object };
+  for (const [key, value] of changes) copy[key] = value;
+  return copy;
 }
 
 /** Throws an `InvalidError` if JSON would lose an enumerable property: one with a symbol as its key, or an extra one of an array. */

@@ -155,6 +155,18 @@ test('jsonCodec: decodes byte arrays of each length into memory of their own, an
     }
 });
 
+test('jsonCodec: encodes a property that a getter sets, also after a byte array', (t) => {
+  const value = {
+    bytes: Uint8Array.of(1),
+    cache: 0,
+    get total(): number {
+      this.cache = 5;
+      return 5;
+    },
+  };
+  t.is(new TextDecoder().decode(jsonCodec.encode(value)), '{"bytes":{"$bytes":"AQ=="},"cache":5,"total":5}');
+});
+
 test('jsonCodec: ignores the toBase64 of a subclass', (t) => {
   class UrlSafe extends Uint8Array {
     override toBase64(): string {
