@@ -129,7 +129,9 @@ test.serial('H41: a client of the previous release reads the raw bytes of an upg
 });
 
 const from = Number(process.env.FROM ?? 0);
-for (let seed = from; seed < from + seedCount(30, 3); seed += 1)
+// In the first seed, a restarted member refuses a client's raw bytes, because it does not know the formats of its peers yet.
+const seeds = new Set([990_143, ...Array.from({ length: seedCount(30, 3) }, (_, at) => from + at)]);
+for (const seed of seeds)
   test.serial(`H41: no bytes are lost or refused in a mixed cluster under faults, seed ${seed}`, async (t) => {
     const world = new MixedBytes(releases, seed);
     await world.startAll();
