@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { add, dataFolder, livenessMs, testStates, until } from '@paxakos/testing';
+import { add, dataFolder, inTime, testStates, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
-import { backoff, type Member, startNode, type Transport } from 'paxakos';
+import { indefinitely, type Member, startNode, type Transport } from 'paxakos';
 
 /** The ids of the nodes. */
 export const ids = ['a', 'b', 'c'] as const;
@@ -67,10 +67,10 @@ export class FaultTrio {
     for (const id of stopped) this.#nodes.delete(id);
   }
 
-  /** Appends three entries on each of these nodes. Rejects if an append does not succeed within `livenessMs`. */
+  /** Appends three entries on each of these nodes. Rejects if an append does not succeed in time. */
   async appendOn(...appenders: TrioId[]): Promise<void> {
     for (const id of [...appenders, ...appenders, ...appenders]) {
-      await this.node(id).append(add(), { retry: backoff({ elapsedMsMax: livenessMs }) });
+      await inTime(`an append on ${id} succeeds`, this.node(id).append(add(), { retry: indefinitely() }));
       this.#acknowledged += 1;
     }
   }
