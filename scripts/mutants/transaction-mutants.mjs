@@ -140,7 +140,12 @@ export const transactionMutants = [
     '!this.isWriting && ',
     '',
   ]),
-  ...of('maps/remote/remote-map-store', [
+  ...of('maps/member/local-map-store', [
+    'H110 a member appends its changes again if their outcome is lost',
+    'commit !== undefined && ',
+    'commit === undefined && ',
+  ]),
+  ...of('maps/calls/outcome-errors', [
     'H110 changes are sent again if their outcome is lost',
     "if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;",
     'if (isPaxakosError(error)) throw error;',

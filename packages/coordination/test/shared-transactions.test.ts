@@ -225,10 +225,20 @@ test('transaction: the abort of a lone one says what it has waited for', async (
   });
 });
 
-test('H110: changes take effect once if their answer is lost, and the members have not kept their outcome', async (t) => {
+function clusterWithLongOutcomes(): Promise<ClientCluster> {
   const create = () => ({ apply: ({ amount }: { amount: number }) => 'x'.repeat(amount), freeze: () => 0 });
-  const state = coordinated({ create, thaw: create } as never) as never;
-  const { cluster, clock, maps, together, stored } = await setUp('client', await startedCluster(7, { state }));
+  return startedCluster(7, { state: coordinated({ create, thaw: create } as never) as never });
+}
+
+/** Appends an entry whose outcome displaces all others from the session table. */
+async function dropOutcomes(cluster: ClientCluster): Promise<void> {
+  const a = cluster.node('a');
+  const session = { ...(await cluster.clock.run(a.session())).next(), keepsOutcome: true };
+  await cluster.clock.run(a.append(add(16 * 1024 * 1024 - 2), { session }));
+}
+
+test('H110: changes take effect once if their answer is lost, and the members have not kept their outcome', async (t) => {
+  const { cluster, clock, maps, together, stored } = await setUp('client', await clusterWithLongOutcomes());
   await together(addOne, addOne);
   const unlisten = cluster.node('a').on('apply', () => {
     unlisten();
@@ -237,10 +247,25 @@ test('H110: changes take effect once if their answer is lost, and the members ha
   cluster.network.setAll({ delayMs: 1 });
   const calls = upTo(2).map(() => maps.transaction(addOne).catch(({ effect }) => effect));
   await clock.pass(50);
-  const session = { ...(await clock.run(cluster.node('a').session())).next(), keepsOutcome: true };
-  await clock.run(cluster.node('a').append(add(16 * 1024 * 1024 - 2), { session }));
+  await dropOutcomes(cluster);
   await clock.pass(50);
   cluster.network.link('b', 'w').set({ delayMs: 1 });
+  t.deepEqual([...(await clock.run(Promise.all(calls))), await stored()], ['unknown', 'unknown', 4]);
+});
+
+test('H110: the changes of a member take effect once if it gets them in a snapshot that lacks their outcome', async (t) => {
+  const { cluster, clock, maps, together, stored } = await setUp('member', await clusterWithLongOutcomes());
+  const [a, c] = [cluster.node('a'), cluster.node('c')];
+  await together(addOne, addOne);
+  const setLoss = (loss: number): void => {
+    for (const id of ['a', 'b']) cluster.network.link(id, 'c').set({ loss });
+  };
+  setLoss(1);
+  const calls = upTo(2).map(() => maps.stock.increment('k').catch(({ effect }) => effect));
+  await clock.pass(50);
+  await dropOutcomes(cluster);
+  await clock.run(c.installSnapshot(await clock.run(a.takeSnapshot({ consistency: 'stale' }))));
+  setLoss(0);
   t.deepEqual([...(await clock.run(Promise.all(calls))), await stored()], ['unknown', 'unknown', 4]);
 });
 
