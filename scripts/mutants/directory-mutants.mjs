@@ -74,6 +74,11 @@ export const directoryMutants = [
     ['storage-fs', 'copies'],
   ),
   ...mutantsOf(
+    `${src}/lock/directory-lock.ts`,
+    [['H116 a refusal advises to delete the only sign of a copy', ') === claim.path;', ') === directory;']],
+    ['storage-fs', 'copies'],
+  ),
+  ...mutantsOf(
     `${src}/directory/program-package.ts`,
     [
       [

@@ -19,9 +19,9 @@ test('locked directories guide: a directory that may be in use opens once its cl
   const folder = await StockFolder.create(t);
   await (await folder.start(startA)).kill();
   await folder.shell('rm stock-data/a/holder.sock');
-  // Without the socket, only the process id can prove the end. Here another process has got that id.
+  // Without the socket, only the process id can prove the end. Here another process has got that id. A new file would look like a copy.
   await folder.shell(
-    `sed -i.old 's/"pid":[0-9]*/"pid":${process.pid}/' stock-data/a/claim-1 && rm stock-data/a/claim-1.old`,
+    `claim=$(sed 's/"pid":[0-9]*/"pid":${process.pid}/' stock-data/a/claim-1) && printf %s "$claim" > stock-data/a/claim-1`,
   );
   const message = /may be in use by process .*: make sure that it has ended, and only then delete .*a\/claim-1/;
   await t.throwsAsync(folder.start(startA), { message });

@@ -2,7 +2,7 @@
 // real `cp`, `tar` and `mv`, on a directory that is in use and on one that is not.
 import assert from 'node:assert';
 import { execFileSync } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Storage } from '@paxakos/core/contracts';
 import { skipUnless } from '@paxakos/testing';
@@ -78,4 +78,16 @@ test('H116 a copy is reported if its claim does not record its own file', async 
   const path = join(cwd, 'data/claim-1');
   await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), file: undefined }));
   t.regex(await visit(join(cwd, 'data')), warning);
+});
+
+test('H116 a copy whose holder may run elsewhere is still reported after the remedy of the refusal', async (t) => {
+  const cwd = await temporaryDirectory(t);
+  await visit(join(cwd, 'original'), () => execFileSync('cp', ['-a', 'original', 'data'], { cwd }));
+  const [data, path] = [join(cwd, 'data'), join(cwd, 'data/claim-1')];
+  const elsewhere = { isLocal: false, boot: 'other', host: 'other' };
+  await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), ...elsewhere }));
+  const message = /may be in use .*: make sure that it has ended, and only then rename .*claim-1 to claim-copied/;
+  await t.throwsAsync(visit(data), { message });
+  await rename(path, join(data, 'claim-copied'));
+  t.regex(await visit(data), warning);
 });

@@ -9,7 +9,8 @@ import type { Claim } from './claim-file.ts';
 import type { Claimant } from './claimant.ts';
 
 /** The name under which a copied claim stays in the directory, and outlasts each holder, until a node has dealt with the copy. */
-export const copyMarkPath = (directory: string): string => join(directory, 'claim-copied');
+export const copyMarkName = 'claim-copied';
+export const copyMarkPath = (directory: string): string => join(directory, copyMarkName);
 
 /** Resolves to the path of a file that shows the directory to be a copy: the mark, or a claim that its holder did not write as this file. */
 export async function signOfCopy(

@@ -5,7 +5,7 @@ import type { HolderTraits } from '../files/file-system.ts';
 import { type Claim, ClaimFile, claimsIn } from './claim-file.ts';
 import { type Claimant, thisClaimant } from './claimant.ts';
 import { formatsIfSmall, formatsIn } from './claimed-formats.ts';
-import { signOfCopy } from './copied-claim.ts';
+import { copyMarkName, signOfCopy } from './copied-claim.ts';
 import { deadHolder, releasedHolder } from './ended-holder.ts';
 import { HeldLock } from './held-lock.ts';
 import { HolderSocket, holderName, probeSocket } from './holder-socket.ts';
@@ -92,13 +92,13 @@ async function staleClaims(directory: string, self: Claimant): Promise<readonly 
     // Refuse only if the claims are unchanged: the other process may have released or withdrawn its claim while it was being probed.
     const again = await claimsIn(directory);
     if (again.length === claims.length && again.every(({ text }, at) => text === claims[at]?.text))
-      throw lockedError(directory, rival, self);
+      throw await lockedError(directory, rival, self);
   }
 }
 
-function lockedError(directory: string, rival: Rival, self: Claimant): StorageError {
+async function lockedError(directory: string, rival: Rival, self: Claimant): Promise<StorageError> {
   const reason = rival.liveness === 'alive' ? 'inUse' : 'mayBeInUse';
-  const error = new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self), { reason });
+  const error = new StorageError('PAXAKOS_STORAGE_LOCKED', await refusalOf(directory, rival, self), { reason });
   return rival.claim?.holder?.isCommand === true ? Object.assign(error, { isOfCommand: true }) : error;
 }
 
@@ -124,7 +124,7 @@ async function endedHolder(directory: string, claims: readonly Claim[], self: Cl
   return isRefused ? await deadHolder(join(directory, holderName), claim.holder, self) : undefined;
 }
 
-function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant): string {
+async function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant): Promise<string> {
   const holder = claim?.holder;
   const who = holder === undefined ? 'another process' : `process ${holder.pid} on ${holder.host}`;
   const isSelf = (['pid', 'pidSpace', 'host', 'boot'] as const).every((field) => holder?.[field] === self[field]);
@@ -134,6 +134,14 @@ function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant
     return `${directory} is in use by ${who}, which is this very process: stop the earlier node first, also if a module is reloaded`;
   if (liveness === 'alive')
     return `${directory} is in use by ${who}, which is running or paused: stop the other node, and delete nothing. Only a different node may use a different directory, which lacks this data`;
-  const remedy = `make sure that it has ended, and only then delete ${claim?.path}`;
+  const remedy = `make sure that it has ended, and only then ${await removalOf(directory, claim as Claim, self)}`;
   return `${directory} may be in use by ${who} (${liveness.unknownReason}): ${remedy}`;
+}
+
+/** Says how to remove a claim. To delete the only sign of a copy would let the node vote without its latest votes (H116). */
+async function removalOf(directory: string, claim: Claim, self: Claimant): Promise<string> {
+  const isOnlySign = (await signOfCopy(directory, [claim], self)) === claim.path;
+  return isOnlySign
+    ? `rename ${claim.path} to ${copyMarkName}, because the directory is a copy`
+    : `delete ${claim.path}`;
 }

@@ -70,7 +70,7 @@ export class SegmentPreallocator {
     this.#failures = failures;
   }
 
-  /** Starts creating a segment in the background. Tries again only after a shortage: further attempts would fill a nearly full disk again and again. */
+  /** Starts creating a segment in the background. Tries again after a shortage, and while the disk is full. */
   prepare(number: number): void {
     if (number === this.#prepared) return;
     this.#prepared = number;
