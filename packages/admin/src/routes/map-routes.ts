@@ -86,8 +86,7 @@ async function set(call: Call): Promise<MapSetAnswer> {
 
 async function checkSet(call: Call): Promise<MapCheckSetAnswer> {
   const given = call.fields.any('value');
-  // The value is cloned, because a schema may mutate its input.
-  const { output } = await operatedMap(mapIn(call)).trySet(call.fields.text('key'), structuredClone(given));
+  const { output } = await operatedMap(mapIn(call)).trySet(call.fields.text('key'), given);
   const value = output === undefined ? given : output();
   return { isChanged: !isDeepStrictEqual(value, given), value };
 }

@@ -86,7 +86,8 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const snapshot = await storage.openSnapshot();
     await snapshot?.close();
     const hasBackup = log.backup !== undefined;
-    const formats = purpose === 'change' ? (stopped.formats ?? floorFormats) : {};
+    // A read gets the service's formats too, so that it shows the limits that a change would meet.
+    const formats = stopped.formats ?? (purpose === 'change' ? floorFormats : {});
     // A service records its formats in its directory only if it uses the default codec. So ignore recorded formats if the module has another codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
     // Check the codec only for the entries after the snapshot. If another codec has written the snapshot, loading the snapshot fails anyway.

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { deserialize, serialize } from 'node:v8';
 import { cases, dataFolder, isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { type ClusterMap, startNode, startReplica } from 'paxakos';
+import { type ClusterMap, StateMap, startNode, startReplica } from 'paxakos';
 import { MapFile } from '../../src/cluster/map-file.ts';
 import { DemoRun } from '../demo-run.ts';
 import { ran } from '../run-command.ts';
@@ -194,6 +194,35 @@ test('map import: a mistake after the first request names its line, and changes 
   }
   t.deepEqual(await contentOf(to), [['k0', 'old']]);
   t.like(await node.maps.getLimits(), { keyCount: 1 });
+});
+
+test('map import: the check counts bytes in the form in which the cluster stores them', async (t) => {
+  const lineOf = (key: string, length: number): string =>
+    `${JSON.stringify({ key, value: { $bytes: Buffer.alloc(length).toBase64() } })}\n`;
+  const inputs = [
+    [lineOf('long', 900_000), 2],
+    [lineOf('a', 500_000) + lineOf('b', 500_000), 6],
+  ] as const;
+  for (const formatVersionMax of [9, 10])
+    for (const [lines, codeAsText] of inputs) {
+      const { to, cli } = await start(t, true, { formatVersionMax });
+      await to.setLimits({ bytesMax: 1_100_000 });
+      const { code, err } = await cli('import to -', linesOf(1) + lines);
+      t.is(code, formatVersionMax === 9 ? codeAsText : 0, err);
+      t.is((await to.get('k0'))?.value, formatVersionMax === 9 ? undefined : 1);
+    }
+});
+
+test('map import: a schema gets a StateMap as it was exported', async (t) => {
+  const schema = schemaOf((value) =>
+    value instanceof StateMap && value.get('a') === 1 ? { value } : { issues: [{ message: 'no StateMap' }] },
+  );
+  const { from, to, cli } = await start(t, schema);
+  await from.set('imported', new StateMap([['a', 1]]).freeze());
+  const { out: line } = await cli('export from');
+  t.like(await cli('import to -', line), { code: 0, err: '' });
+  const stored = await to.get('imported');
+  t.deepEqual(Array.from(stored?.value as StateMap<string, number>), [['a', 1]]);
 });
 
 for (const cause of cases(['a full map'], ['SIGINT', 'SIGKILL', 'a stopped member']))

@@ -252,6 +252,24 @@ for (const formatVersionMax of [9, 10])
     t.is(/"format":(\d+)/.exec(String(await backupOf(directory)))?.[1], `${formatVersionMax}`);
   });
 
+for (const [formatVersionMax, keysMax] of [
+  [9, 65_536],
+  [10, 1_048_576],
+])
+  test(`a read meets the limits and the form of values of a service with formatVersionMax ${formatVersionMax}`, async (t) => {
+    const directory = dataFolder(t);
+    const node = await startService(t, directory, { formatVersionMax });
+    await node.maps.config.set('limit', 1);
+    await node.stop();
+    const before = filesIn(directory);
+    t.like(await get(directory, '/api/maps/limits'), { keysMax });
+    const line = JSON.stringify({ key: 'k', value: { $bytes: Buffer.alloc(300_000).toBase64() } });
+    const checked = await post(directory, '/api/map/check-import', { map: 'config', lines: [line] });
+    const [{ addedBytes }] = Reflect.get(checked, 'keys');
+    t.is(Math.floor(addedBytes / 100_000), formatVersionMax === 9 ? 4 : 3);
+    t.deepEqual(filesIn(directory), before);
+  });
+
 test('H72: a restored directory is read, but only its service may continue it', async (t) => {
   const [folder, source] = [dataFolder(t), dataFolder(t)];
   const node = await startService(t, source);

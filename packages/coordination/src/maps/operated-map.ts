@@ -1,5 +1,6 @@
+import { jsonCodec } from '@paxakos/core';
 import { bytesOf } from '../state/entries/change-history.ts';
-import type { MapItem } from '../state/entries/map-entry.ts';
+import type { MapCall, MapItem, MapOperation } from '../state/entries/map-entry.ts';
 import type { KeyBounds, KeyExpiry, MapReadOptions } from './calls/cluster-map.ts';
 import type { MapFormat } from './calls/map-format.ts';
 import { checkedRange } from './calls/range-options.ts';
@@ -32,11 +33,14 @@ export interface OperatedMap {
     bounds: KeyBounds,
     options: MapReadOptions,
   ): Promise<{ readonly items: readonly StoredKey[]; readonly hasMore: boolean }>;
-  /** Checks a key and a value as `set` does, against the member's own state. Changes nothing, not even `value`, and ignores the limits of the maps. */
+  /**
+   * Checks a key and a value as `set` does, against the member's own state. Changes nothing, not even `value`, and ignores the limits of the maps.
+   * An operator's tools send only values that the default codec can encode.
+   */
   trySet(key: string, value: unknown): Promise<SetTrial>;
 }
 
-type MemberStore = Required<Pick<MapStore, 'get' | 'timed'>>;
+type MemberStore = Required<Pick<MapStore, 'get' | 'storable' | 'timed'>>;
 
 const readOf = (options: MapReadOptions): StoreReadOptions => ({ consistency: 'linearizable', ...options });
 
@@ -82,9 +86,11 @@ export class MapOperator implements OperatedMap {
     const format = this.#format;
     format.checkKey(key);
     const former = await this.#store.get({ map: format.name, key }, { consistency: 'stale' });
-    // A schema may change its input.
-    const input = format.hasSchema ? structuredClone(value) : value;
-    const operation = await format.set(key, input, { ttlMs: undefined }, async () => former?.value);
+    // A schema may change its input. `structuredClone` would empty a `StateMap`.
+    const input = format.hasSchema ? jsonCodec.decode(jsonCodec.encode(value)) : value;
+    const encoded = await format.set(key, input, { ttlMs: undefined }, async () => former?.value);
+    const [call] = await this.#store.storable([{ conditions: [], operations: [encoded] }], undefined);
+    const operation = (call as MapCall).operations[0] as MapOperation;
     const growth = { isNew: former === undefined, addedBytes: bytesOf(operation) - (former ? bytesOf(former) : 0) };
     return format.hasSchema ? { ...growth, output: () => format.decoded({ ...operation, version: 0 }).value } : growth;
   }
