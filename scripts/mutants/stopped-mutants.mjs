@@ -63,12 +63,20 @@ export const stoppedMutants = [
   ),
   ...mutantsOf(
     `${cli}/cluster/directory-access.ts`,
-    [['H49 a change goes to a reader', "this.#stopped?.purpose === 'read'", 'this.isOld', 'without a loss']],
+    [['H49 a change goes to a reader', "this.#stopped?.purpose !== 'change'", 'this.isOld', 'without a loss']],
     rules,
   ),
   ...mutantsOf(
     `${cli}/stopped/route-purposes.ts`,
-    [['H1 a command changes the members of a stopped service', '|members\\/.*', '', 'need a running']],
+    [
+      ['H1 a command changes the members of a stopped service', '|members\\/.*', '', 'need a running'],
+      [
+        'H106 a backup of a stopped service gets a later format',
+        "? 'read' :",
+        "? 'trial' :",
+        'keeps the stored format',
+      ],
+    ],
     rules,
   ),
   ...mutantsOf(

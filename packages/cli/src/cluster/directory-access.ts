@@ -98,7 +98,7 @@ export class DirectoryAccess {
 
   async #choose(request: Request, purpose: Purpose): Promise<Duplex> {
     // Reopen the directory for a change. It was read without the lock, so the service may have written to it since.
-    if (purpose === 'change' && this.#stopped?.purpose === 'read') await this.close();
+    if (purpose === 'change' && this.#stopped?.purpose !== 'change') await this.close();
     const end = performance.now() + request.timeoutMs;
     while (this.#stopped === undefined) {
       const socket = await connectToHost(this.path, request, false);
@@ -110,7 +110,7 @@ export class DirectoryAccess {
       } catch (error) {
         // Retry if a service has started meanwhile: it has taken the lock first, or has changed the files during our read.
         const isLocked = Object(error).code === 'PAXAKOS_STORAGE_LOCKED';
-        const isOvertaken = isLocked || (purpose === 'read' && statSync(this.path).mtimeMs !== mtimeMs);
+        const isOvertaken = isLocked || (purpose !== 'change' && statSync(this.path).mtimeMs !== mtimeMs);
         if (!isOvertaken || performance.now() >= end) throw commandErrorOf(error);
         await sleep(retryMs);
       }

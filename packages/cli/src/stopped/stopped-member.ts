@@ -77,7 +77,7 @@ export class StoppedMember {
 }
 
 async function load(directory: string, purpose: Purpose, member: DefinedMember | undefined): Promise<LoadedDirectory> {
-  const stopped = await openStopped(directory, purpose);
+  const stopped = await openStopped(directory, purpose === 'change' ? 'change' : 'read');
   let loaded: LoadedDirectory | undefined;
   try {
     const { owner, log } = await ownerOf(stopped);
@@ -86,8 +86,8 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const snapshot = await storage.openSnapshot();
     await snapshot?.close();
     const hasBackup = log.backup !== undefined;
-    // A read gets the service's formats too, so that it shows the limits that a change would meet.
-    const formats = stopped.formats ?? (purpose === 'change' ? floorFormats : {});
+    // A read keeps the stored formats, so that each release that opens the directory can also restore its backup.
+    const formats = purpose === 'read' ? {} : (stopped.formats ?? floorFormats);
     // A service records its formats in its directory only if it uses the default codec. So ignore recorded formats if the module has another codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
     // Check the codec only for the entries after the snapshot. If another codec has written the snapshot, loading the snapshot fails anyway.
@@ -97,7 +97,7 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
     loaded = { ...standIn, ...facts, hasModule: member !== undefined };
     if (standIn.node.clusterId === undefined) throw noCluster(directory);
-    if (purpose === 'read') {
+    if (purpose !== 'change') {
       // The log may have an entry that a dead host has never applied. Once this command shows that entry, no read cache may return the older value.
       if (isOfReplicas(directory)) await touchClaims(directory);
       return loaded;

@@ -1,7 +1,8 @@
 // Goal: a command uses the directory of a stopped service only as far as that is safe. Method: real members write directories, and the
 // requests of commands run in this process. `stopped-repair.test.ts` runs the program.
-import { chownSync, existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, skipUnless, until } from '@paxakos/testing';
@@ -269,6 +270,24 @@ for (const [formatVersionMax, keysMax] of [
     t.is(Math.floor(addedBytes / 100_000), formatVersionMax === 9 ? 4 : 3);
     t.deepEqual(filesIn(directory), before);
   });
+
+test('H106: a backup keeps the stored format, although the last host could have used a later one', async (t) => {
+  const directory = dataFolder(t);
+  const node = await startService(t, directory, { formatVersionMax: 9 });
+  await node.maps.config.set('limit', 1, { ttlMs: 600_000 });
+  await node.stop();
+  // A host beside a replica of 0.10 leaves such a claim.
+  const claim = join(directory, 'claim-1');
+  writeFileSync(claim, readFileSync(claim, 'utf8').replace('"maps":9', '"maps":10'));
+  t.like(await get(directory, '/api/maps/limits'), { keysMax: 1_048_576 });
+  const backup = await asCommand(directory, async (client) => {
+    await client.get('/api/map/get', key);
+    // In this time, a stand-in that may use format 10 gives the key a date.
+    await sleep(2_000);
+    return Buffer.concat(await (await client.open('GET', '/api/backup', {})).toArray());
+  });
+  t.is(/"format":(\d+)/.exec(String(backup))?.[1], '9');
+});
 
 test('H72: a restored directory is read, but only its service may continue it', async (t) => {
   const [folder, source] = [dataFolder(t), dataFolder(t)];
