@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterMap, MapLimitCalls, StoredKey } from '@paxakos/coordination';
+import type { ClusterMap, MapLimitCalls, OperatedMap, SetTrial, StoredKey } from '@paxakos/coordination';
 import { deferredMap, operatedMap, oversizedLimits } from '@paxakos/coordination/internal';
+import { jsonCodec } from '@paxakos/core';
 import { InvalidError } from '@paxakos/core/contracts';
 import type {
   MapCheckSetAnswer,
@@ -84,9 +85,14 @@ async function set(call: Call): Promise<MapSetAnswer> {
   return { version, ...(former?.expiresInMs !== undefined && { formerExpiresInMs: former.expiresInMs }) };
 }
 
+/** Tries a `set`. A schema gets a copy, because it may change its input. `structuredClone` would empty a `StateMap`. */
+export function trySet(map: OperatedMap, key: string, value: unknown): Promise<SetTrial> {
+  return map.trySet(key, map.hasSchema ? jsonCodec.decode(jsonCodec.encode(value)) : value);
+}
+
 async function checkSet(call: Call): Promise<MapCheckSetAnswer> {
   const given = call.fields.any('value');
-  const { output } = await operatedMap(mapIn(call)).trySet(call.fields.text('key'), given);
+  const { output } = await trySet(operatedMap(mapIn(call)), call.fields.text('key'), given);
   const value = output === undefined ? given : output();
   return { isChanged: !isDeepStrictEqual(value, given), value };
 }

@@ -16,7 +16,7 @@ import { inTimeSlice } from '../http/time-slice.ts';
 import { type KeyLine, keyLineOf, lineOf } from './key-lines.ts';
 import { lineError } from './line-errors.ts';
 import { remainingMsOf } from './line-expiry.ts';
-import { mapIn, readOptions } from './map-routes.ts';
+import { mapIn, readOptions, trySet } from './map-routes.ts';
 
 /** The maximum number of lines in one import request. Their changes fit into one log entry. */
 const linesMax = 1_024;
@@ -85,7 +85,7 @@ async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
   const map = operatedMap(mapIn(call));
   const keepsExisting = call.fields.flag('keepExisting');
   const check = async ({ line, key, value }: KeyLine): Promise<CheckedLine> => {
-    const { isNew, addedBytes, output } = await map.trySet(key, value);
+    const { isNew, addedBytes, output } = await trySet(map, key, value);
     if (keepsExisting && !isNew) return { line, key, isNew, addedBytes: 0 };
     if (output === undefined) return { line, key, isNew, addedBytes };
     const stored = output();

@@ -162,6 +162,14 @@ test('map import: refuses lines whose schema would change or drop a part of them
   });
 });
 
+test('map import: notices a schema that converts its input in place', async (t) => {
+  const schema = schemaOf((value) => ({ value: Object.assign(value as object, { price: 35_000 }) }));
+  const { cli } = await start(t, schema);
+  const { code, err } = await cli('import to -', '{"key":"jam","value":{"price":350}}');
+  t.is(code, 2, err);
+  t.regex(err, /--convert/);
+});
+
 test('map import: a mistake after the first request names its line, and changes nothing', async (t) => {
   const schema = schemaOf((value) => (value === 'bad' ? { issues: [{ message: 'no good' }] } : { value: value || 1 }));
   const { node, to, cli, file } = await start(t, schema);

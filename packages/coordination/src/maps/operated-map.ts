@@ -1,4 +1,3 @@
-import { jsonCodec } from '@paxakos/core';
 import { bytesOf } from '../state/entries/change-history.ts';
 import type { MapCall, MapItem, MapOperation } from '../state/entries/map-entry.ts';
 import type { KeyBounds, KeyExpiry, MapReadOptions } from './calls/cluster-map.ts';
@@ -27,16 +26,14 @@ export interface SetTrial {
 
 /** The result of `operatedMap`. */
 export interface OperatedMap {
+  readonly hasSchema: boolean;
   get(key: string, options: MapReadOptions): Promise<StoredKey | undefined>;
   /** Resolves to the first keys of a range. The page ends with the key at which it reaches 1 MiB. */
   page(
     bounds: KeyBounds,
     options: MapReadOptions,
   ): Promise<{ readonly items: readonly StoredKey[]; readonly hasMore: boolean }>;
-  /**
-   * Checks a key and a value as `set` does, against the member's own state. Changes nothing, not even `value`, and ignores the limits of the maps.
-   * An operator's tools send only values that the default codec can encode.
-   */
+  /** Checks a key and a value as `set` does, against the member's own state. Stores nothing, and ignores the limits of the maps. */
   trySet(key: string, value: unknown): Promise<SetTrial>;
 }
 
@@ -55,6 +52,10 @@ export class MapOperator implements OperatedMap {
   constructor(format: MapFormat<unknown>, store: MemberStore) {
     this.#format = format;
     this.#store = store;
+  }
+
+  get hasSchema(): boolean {
+    return this.#format.hasSchema;
   }
 
   async get(key: string, options: MapReadOptions): Promise<StoredKey | undefined> {
@@ -86,9 +87,7 @@ export class MapOperator implements OperatedMap {
     const format = this.#format;
     format.checkKey(key);
     const former = await this.#store.get({ map: format.name, key }, { consistency: 'stale' });
-    // A schema may change its input. `structuredClone` would empty a `StateMap`.
-    const input = format.hasSchema ? jsonCodec.decode(jsonCodec.encode(value)) : value;
-    const encoded = await format.set(key, input, { ttlMs: undefined }, async () => former?.value);
+    const encoded = await format.set(key, value, { ttlMs: undefined }, async () => former?.value);
     const [call] = await this.#store.storable([{ conditions: [], operations: [encoded] }], undefined);
     const operation = (call as MapCall).operations[0] as MapOperation;
     const growth = { isNew: former === undefined, addedBytes: bytesOf(operation) - (former ? bytesOf(former) : 0) };
