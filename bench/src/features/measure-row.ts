@@ -21,6 +21,12 @@ export interface Result {
   readonly other: { readonly figure: number; readonly ratio: number } | undefined;
 }
 
+interface Contender {
+  readonly scope: Scope;
+  turn?: Turn;
+  readonly figures: number[];
+}
+
 const turnMs = 130;
 /** The turns that count. */
 const [turnsWithoutTarget, turnsWithTarget] = [3, 5];
@@ -44,6 +50,15 @@ function comparisonOf(own: readonly number[], other: readonly number[]): Result[
   return { figure: median(other), ratio: median(ratios) };
 }
 
+/**
+ * Returns the order of a round. Each group has the builds of one interface. A turn shares the machine with the clean-up of the turn before it, and
+ * is faster soon after its own last turn. So the order is reversed after each round, and the builds swap places after every second round.
+ */
+export function orderOf<Item>(groups: readonly (readonly Item[])[], round: number): readonly Item[] {
+  const order = groups.flatMap((group) => (round % 4 < 2 ? group : group.toReversed()));
+  return round % 2 === 0 ? order : order.toReversed();
+}
+
 /** Measures a row. The peer, the interfaces and the builds take turns, so that a change in the machine's speed affects all alike. */
 export async function measureRow(
   row: Row,
@@ -52,30 +67,28 @@ export async function measureRow(
   { scale, turns }: Pick<FeatureOptions, 'scale' | 'turns'>,
 ): Promise<readonly Result[]> {
   const sized = (count: number): number => Math.max(2, Math.ceil(count * Math.min(scale, 1)));
-  const contenders: { readonly scope: Scope; turn?: Turn; readonly figures: number[] }[] = [];
-  const enter = async ({ build, stage }: System, via: Via, isPeer: boolean): Promise<readonly number[]> => {
-    const contender: (typeof contenders)[number] = { scope: new Scope(build), figures: [] };
+  const contenders: Contender[] = [];
+  const enter = async ({ build, stage }: System, via: Via, isPeer: boolean): Promise<Contender> => {
+    const contender: Contender = { scope: new Scope(build), figures: [] };
     contenders.push(contender);
     contender.turn = await row.prepare({ stage, via, isPeer, scope: contender.scope, sized });
-    return contender.figures;
+    return contender;
   };
   try {
     const ofPeer = await enter(peer, vias[0] as Via, true);
-    const ofVias: (readonly number[])[][] = vias.map(() => []);
+    const ofVias: Contender[][] = vias.map(() => []);
     for (const [at, via] of vias.entries())
       for (const system of builds) ofVias[at]?.push(await enter(system, via, false));
     const usualTurns = row.coldTurns ?? (row.target === undefined ? turnsWithoutTarget : turnsWithTarget);
     const counted = turns ?? usualTurns * Math.min(scale, 1);
     if (row.coldTurns === undefined && scale >= 1)
       for (const { turn } of contenders) await warm(turn as Turn, warmUpMsOf(row));
-    for (let round = 0; round < counted; round += 1) {
-      for (const { turn, figures } of contenders) figures.push(await (turn as Turn)(turnMs * scale));
-      // A turn shares the machine with the clean-up of the turn before it, so no system may always follow the same one.
-      contenders.reverse();
-    }
+    for (let round = 0; round < counted; round += 1)
+      for (const { turn, figures } of orderOf([[ofPeer], ...ofVias], round))
+        figures.push(await (turn as Turn)(turnMs * scale));
     return vias.map((via, at) => {
-      const [own = [], other] = ofVias[at] ?? [];
-      return { row, via, own: median(own), other: other && comparisonOf(own, other), peer: median(ofPeer) };
+      const [own = [], other] = (ofVias[at] ?? []).map(({ figures }) => figures);
+      return { row, via, own: median(own), other: other && comparisonOf(own, other), peer: median(ofPeer.figures) };
     });
   } finally {
     for (const { scope } of contenders) await scope[Symbol.asyncDispose]();

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import test from 'ava';
 import { clone } from '../../src/build.ts';
 import { allRows } from '../../src/features/feature-options.ts';
-import type { Result } from '../../src/features/measure-row.ts';
+import { orderOf, type Result } from '../../src/features/measure-row.ts';
 import { ratioTable } from '../../src/features/result-tables.ts';
 import type { Row } from '../../src/features/row.ts';
 import { writeFigures } from '../../src/features/write-figures.ts';
@@ -58,4 +58,9 @@ test('bench: --write puts each row into the manual once, and the same figures in
   t.true(manual.includes('Machine: a test.'));
   t.true(readme.includes('| a lock, in a warm process | 4 ms | Redlock: 2 ms | 2.0 |'));
   t.true(readme.includes('| locks, 64 in flight | 250 a second | Redlock: 500 a second | 2.0 |'));
+});
+
+test('bench: in four rounds, two builds get the same places', (t) => {
+  const rounds = [0, 1, 2, 3].map((round) => orderOf([['peer'], ['own', 'other'], ['node']], round).join(' '));
+  t.deepEqual(rounds, ['peer own other node', 'node other own peer', 'peer other own node', 'node own other peer']);
 });
