@@ -230,7 +230,7 @@ test('map import: a schema gets a StateMap as it was exported', async (t) => {
   const { out: line } = await cli('export from');
   t.like(await cli('import to -', line), { code: 0, err: '' });
   const stored = await to.get('imported');
-  t.deepEqual(Array.from(stored?.value as StateMap<string, number>), [['a', 1]]);
+  t.deepEqual(Array.from(stored?.value as StateMap<number>), [['a', 1]]);
 });
 
 for (const cause of cases(['a full map'], ['SIGINT', 'SIGKILL', 'a stopped member']))
