@@ -2,7 +2,7 @@
 // Method: members and clients on a virtual network. A client whose codec reads only JSON stands for a client of 0.10.
 import { type Codec, jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
+import { add, ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
 
 const bytesOf = (length: number): Uint8Array => new Uint8Array(length).map((_, at) => at * 7 + (at >>> 8));
 const isSame = (value: unknown, bytes: Uint8Array): boolean => Buffer.from(value as Uint8Array).equals(bytes);
@@ -34,6 +34,29 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.is(short?.status, 'fulfilled');
   });
 }
+
+for (const [formatVersionMax, expected] of [
+  [9, /^unknown: .*entry .* a third more/],
+  [10, /^committed$/],
+] as const)
+  test(`H41: an entry that is too long as text ends soon, if its client moves to a member of format ${formatVersionMax}`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock, network } = cluster;
+    await clock.run(cluster.node('b').stop());
+    await cluster.start('b', { formatVersionMax });
+    await clock.pass(2_000);
+    const client = await cluster.connect('w', 'a');
+    await clock.run(client.append(add(1)));
+    for (const id of ['a', 'c']) network.link('w', id).set({ loss: 1 });
+    const startedAt = clock.now;
+    const long = client.append({ ...add(1), bytes: new Uint8Array(13 * 2 ** 20) } as never).then(
+      () => 'committed',
+      ({ effect, cause }) => `${effect}: ${cause?.message}`,
+    );
+    const [result] = await clock.run(Promise.all([long, client.append(add(1))]));
+    t.regex(result, expected);
+    t.true(clock.now - startedAt < 10_000, `${clock.now - startedAt} ms`);
+  });
 
 test('H41: a client that reads only JSON gets binary values through each kind of read', async (t) => {
   const cluster = await startedCluster();

@@ -237,6 +237,11 @@ export function encodeClientMessage(
   return writer.view();
 }
 
+/** Returns true if a member accepts the text form of an entry. That form is never twice as long, so only a long entry is converted. */
+export function fitsAsText(payload: Uint8Array): boolean {
+  return payload.length <= entryBytesMax / 2 || textFormOf(payload).length <= entryBytesMax;
+}
+
 /** Returns `undefined` if the bytes are not a valid message. A payload is a view of `bytes`. */
 export function decodeClientMessage(bytes: Uint8Array): ClientMessage | undefined {
   return decodeWith(bytes, (reader) => readMessage(reader, bytes[0] as number));
