@@ -65,6 +65,17 @@ const ofCalls = [
     ['coordination', 'binary-values'],
   ),
   ...mutantsOf(
+    `${connection}/request-sender.ts`,
+    [
+      [
+        'H41 a refusal forgets the copies that were sent',
+        'error }, member, transmission.isInDoubt)',
+        'error }, member, false)',
+      ],
+    ],
+    ['link', 'request-sender'],
+  ),
+  ...mutantsOf(
     'packages/link/src/wire/client-message.ts',
     [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
     ['client', 'campaigns/tallies'],
