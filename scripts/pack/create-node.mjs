@@ -39,10 +39,7 @@ function* unusedPackageWarnings() {
   }
 }
 
-/** Returns the file that contains this code, which may be a bundle. A context of its own has its own `Error`, so the application's stays as it is. */
+/** Returns the file that contains this code, which may be a bundle. */
 function ownFile() {
-  const source = 'Error.prepareStackTrace = (_, sites) => sites; () => new Error().stack';
-  const readSites = globalThis.process.getBuiltinModule('vm').runInNewContext(source);
-  // The first frame is `readSites`.
-  return readSites()[1].getFileName();
+  return globalThis.process.getBuiltinModule('util').getCallSites(1, { sourceMap: false })[0].scriptName;
 }

@@ -117,7 +117,7 @@ export const importRules = [
   coreRule('protocol', { types: ['contracts'] }),
   coreRule('memory', { values: ['contracts', 'platform', 'plugin-kit', 'internal'] }),
   coreRule('connect', { values: ['contracts', 'memory', 'plugin-kit', 'internal'] }),
-  coreRule('bytes', { values: ['contracts'] }),
+  coreRule('bytes', { values: ['contracts', 'platform'] }),
   coreRule('values', { values: ['contracts', 'bytes'] }),
   coreRule('plugin-kit', { values: ['contracts', 'bytes', 'platform'] }),
   // The protocol imports no values, so the queue that it shares with the transports lies there.

@@ -49,8 +49,11 @@ export class Profiles {
   }
 
   #add(name: string, profile: Profiler.Profile, operations: number): void {
-    const total = this.#totals.get(name) ?? { files: 0, operations: 0, selfUs: new Map<string, number>() };
-    this.#totals.set(name, total);
+    const total = this.#totals.getOrInsertComputed(name, () => ({
+      files: 0,
+      operations: 0,
+      selfUs: new Map<string, number>(),
+    }));
     total.files += 1;
     total.operations += operations;
     writeFileSync(join(this.#directory, `${name}.${total.files}.cpuprofile`), JSON.stringify(profile));

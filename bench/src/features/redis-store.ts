@@ -29,9 +29,7 @@ function encode(value: Value): string | Buffer {
 }
 
 function cached<Item>(items: Map<string, Item>, key: string, create: () => Item): Item {
-  const item = items.get(key) ?? create();
-  items.set(key, item);
-  return item;
+  return items.getOrInsertComputed(key, create);
 }
 
 /** The features of paxakos as a user of Redis gets them: from `ioredis`, `redlock`, BullMQ and GroupMQ. */

@@ -28,7 +28,18 @@ import {
   UpgradeError,
 } from '@paxakos/core/contracts';
 import type { NoQuorumReasons } from '@paxakos/core/internal';
-import { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '@paxakos/core/internal';
+import {
+  block,
+  boolean,
+  isError,
+  type Layout,
+  list,
+  omitted,
+  optional,
+  record,
+  storedAs,
+  varint,
+} from '@paxakos/core/internal';
 import type { ByteWriter } from '@paxakos/core/plugin-kit';
 import { type ByteReader, isAppendError, MalformedError } from '@paxakos/core/plugin-kit';
 
@@ -164,8 +175,7 @@ const refusalsMax = 64;
  * else.
  */
 export function wireErrorOf(error: unknown, codec: Codec): WireError {
-  const message =
-    error instanceof Error ? error.message.slice(0, messageMax) : 'a value that is not an error was thrown';
+  const message = isError(error) ? error.message.slice(0, messageMax) : 'a value that is not an error was thrown';
   if (isPaxakosError(error, 'PAXAKOS_INVALID')) return { code: 'PAXAKOS_INVALID', effect: 'none', message };
   if (!isAppendError(error) || !errorCodes.includes(error.code))
     return { code: 'PAXAKOS_DECORATION', effect: 'unknown', message };

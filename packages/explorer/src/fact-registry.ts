@@ -71,8 +71,7 @@ export class FactRegistry {
   }
 
   #claim(added: RegisteredFact, subject: string, what: string): void {
-    const claims = this.#claims.get(subject) ?? new Map<string, number[]>();
-    this.#claims.set(subject, claims);
+    const claims = this.#claims.getOrInsertComputed(subject, () => new Map<string, number[]>());
     for (const [other, indexes] of claims) {
       if (other === what) continue;
       for (const index of indexes) {

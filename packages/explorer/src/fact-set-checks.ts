@@ -87,8 +87,7 @@ export class FactSetChecks {
     for (const index of facts) {
       const { fact } = this.#registry.at(index);
       if (fact.type !== 'accepted' || fact.round !== round || governing.get(fact.node) !== fact.incarnation) continue;
-      const count = counts.get(fact.number) ?? { text: fact.text, votes: 0 };
-      counts.set(fact.number, count);
+      const count = counts.getOrInsertComputed(fact.number, () => ({ text: fact.text, votes: 0 }));
       count.votes += 1;
     }
     return [...counts.values()].filter(({ votes }) => votes * 2 > governing.size).map(({ text }) => text);

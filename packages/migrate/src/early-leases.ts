@@ -117,9 +117,8 @@ export class EarlyLeases {
     // lease, so if the id is taken, the claim uses the session id instead.
     const session = `early/${early.extension}`;
     const claim = { ...early, session, id: this.#claims.has(early.claim) ? session : early.claim };
-    const leaseQueue = this.#queues.get(claim.name) ?? [];
+    const leaseQueue = this.#queues.getOrInsert(claim.name, []);
     leaseQueue.push(claim);
-    this.#queues.set(claim.name, leaseQueue);
     this.#claims.set(claim.id, claim);
     return claim;
   }

@@ -9,7 +9,7 @@ import {
   SnapshotError,
   StorageError,
 } from '@paxakos/core/contracts';
-import { thrownText } from '@paxakos/core/internal';
+import { reasonOf } from '@paxakos/core/internal';
 import { ByteReader } from '@paxakos/core/plugin-kit';
 import { checkStopped } from './early-holder.ts';
 import { decodeEarlyJson } from './early-json.ts';
@@ -145,7 +145,7 @@ async function encoded(state: ReplayedState, codec: Codec): Promise<readonly Uin
 }
 
 function stateError(what: string, cause: unknown): SnapshotError {
-  const reason = cause instanceof Error ? cause.message : thrownText(cause);
+  const reason = reasonOf(cause);
   return new SnapshotError(`the state could not ${what} (${reason}): pass the state and the codec of the old program`, {
     cause,
   });

@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core/contracts';
+import { reasonOf } from '@paxakos/core/internal';
 import { escapeText } from '@paxakos/settings';
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { type MigrateOptions, type Migration, migrate } from './migrate.ts';
@@ -27,7 +28,7 @@ export async function runCommand(argv: readonly string[]): Promise<number> {
     return exitCodes.done;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
-    await print(process.stderr, [`paxakos-migrate: ${error instanceof Error ? error.message : String(error)}`]);
+    await print(process.stderr, [`paxakos-migrate: ${reasonOf(error)}`]);
     return exitCodes.failed;
   }
 }

@@ -1,5 +1,5 @@
-// Goal: the member's thread gets the flags of its process, or no thread starts. Method: the `process.execArgv` that Node.js 22.24, 24.9,
-// 24.23 and 26.15 show. `faults/thread-inheritance.test.ts` runs real programs.
+// Goal: the member's thread gets the flags of its process, or no thread starts. Method: the `process.execArgv` that Node.js
+// shows. `faults/thread-inheritance.test.ts` runs real programs.
 import test from 'ava';
 import type { Launch } from '../src/replica/thread/process-flags.ts';
 import { threadFlags } from '../src/replica/thread/thread-settings.ts';

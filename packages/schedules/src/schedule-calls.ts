@@ -2,7 +2,7 @@ import type { ClusterTime, JobsOptions, ProbeReading, RecipeContext, SignalOptio
 import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
 import { JobSchemas, jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
-import { OpenCalls } from '@paxakos/core/internal';
+import { abortable, OpenCalls } from '@paxakos/core/internal';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
 import type { JobParts } from './jobs/job-attempt.ts';
@@ -21,7 +21,7 @@ import type { ScheduleTotals } from './reports/schedule-totals.ts';
 import { ClaimLoop, type LoopParts } from './runs/claim-loop.ts';
 import { ClusterClock } from './runs/cluster-clock.ts';
 import { checkedSchedule, checkName } from './runs/run-arguments.ts';
-import { abortable, Semaphore } from './runs/waiting.ts';
+import { Semaphore } from './runs/waiting.ts';
 import type { Schedules } from './schedules.ts';
 import type {
   OverviewOptions,

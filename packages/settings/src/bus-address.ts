@@ -159,7 +159,7 @@ function entriesOf(list: string): readonly string[] {
 
 /** Removes the scheme after each comma, because lists of servers often repeat it: `nats://a:4222,nats://b:4222`. */
 function withoutRepeatedScheme(list: string, scheme: string): string {
-  return list.replace(new RegExp(`,\\s*${scheme.replace(/[+.]/g, '\\$&')}://`, 'gi'), ',');
+  return list.replace(new RegExp(`,\\s*${RegExp.escape(scheme)}://`, 'gi'), ',');
 }
 
 /**
@@ -209,7 +209,7 @@ function readNodes(list: string, scheme: string, rules: PeerAddressRules): Reado
   });
   // Also register each id exactly as it was written, with any white space or quotes. An existing cluster may have an id such as ` b`, from a list
   // with spaces after the commas.
-  for (const [literal, host] of entries) if (!nodes.has(literal)) nodes.set(literal, host);
+  for (const [literal, host] of entries) nodes.getOrInsert(literal, host);
   return nodes;
 }
 

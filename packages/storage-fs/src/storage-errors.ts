@@ -133,7 +133,7 @@ export function remedyOf(cause: unknown): string {
 
 export function reasonOf(cause: unknown): string {
   if (codeOf(cause) === 'EDQUOT') return 'EDQUOT: disk quota exceeded';
-  return cause instanceof Error ? cause.message : String(cause);
+  return Error.isError(cause) ? cause.message : String(cause);
 }
 
 /** The errors of this storage. Each message says what to do. */

@@ -84,7 +84,7 @@ export class DatedMap<Value extends Dated> {
     try {
       return await steps(limit.abort.signal);
     } catch (error) {
-      if (!(error instanceof Error) || codeOf(error) === expected) throw error;
+      if (!Error.isError(error) || codeOf(error) === expected) throw error;
       if (codeOf(error) === 'PAXAKOS_ABORTED') {
         const message = `${this.#store} has no answer after ${this.#timeoutMs} ms: check that a majority of the members runs, or raise timeoutMs`;
         Object.assign(error, { stack: error.stack?.replace(error.message, message), message });

@@ -86,9 +86,7 @@ export class LegacyKeys {
   }
 
   #exist(namespace: string): Promise<boolean> {
-    const hasAny = this.#hasAny.get(namespace) ?? this.#find(namespace);
-    this.#hasAny.set(namespace, hasAny);
-    return hasAny;
+    return this.#hasAny.getOrInsertComputed(namespace, () => this.#find(namespace));
   }
 
   async #find(namespace: string): Promise<boolean> {

@@ -38,7 +38,7 @@ export function attempt<Connection extends { close(): Promise<void> }>(
     // socket has closed. An `error` event would then end the process.
     if (tls.handshakeFirst) Object.defineProperty(settings, 'signal', { enumerable: true, get: current });
     return work({ tls: settings }).catch((error: unknown) => {
-      if (error instanceof Error) usedCertificates.set(error, settings);
+      if (Error.isError(error)) usedCertificates.set(error, settings);
       throw error;
     });
   };

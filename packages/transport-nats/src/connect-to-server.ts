@@ -197,7 +197,7 @@ function addressOf({ servers, port }: NodeConnectionOptions): string {
 /** Returns an error and its first causes. */
 function causesOf(error: unknown): readonly NodeJS.ErrnoException[] {
   const causes: Error[] = [];
-  for (let each = error; each instanceof Error && causes.length < 5; each = each.cause) causes.push(each);
+  for (let each = error; Error.isError(each) && causes.length < 5; each = each.cause) causes.push(each);
   return causes;
 }
 

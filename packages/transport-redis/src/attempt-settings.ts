@@ -56,7 +56,7 @@ export class AttemptSettings {
    * reported yet.
    */
   learn(error: unknown): boolean {
-    if (!(error instanceof Error)) return false;
+    if (!Error.isError(error)) return false;
     const options = this.#options;
     // Node.js waits only 250 ms for each IP address of a name, except the last. If an address timed out, restrict the next attempt to that address's
     // family (IPv4 or IPv6). Node.js then tries a single address for the whole timeout.

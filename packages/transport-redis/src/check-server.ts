@@ -33,7 +33,7 @@ export async function checkServer(redis: Redis, server: string, isSharded: boole
 
 /** Returns true if the server has refused a command because the connection is not logged in. */
 export function demandsLogin(error: unknown): error is Error {
-  return error instanceof Error && error.message.startsWith('NOAUTH');
+  return Error.isError(error) && error.message.startsWith('NOAUTH');
 }
 
 /** Resolves to true if the server says that it is a replica. A replica does not pass published messages on to other servers. */

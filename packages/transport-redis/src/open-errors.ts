@@ -159,7 +159,7 @@ function openError(text: string, error: unknown): TransportError {
 
 /** Returns the error message from the server. For a system error, returns the code and the message. */
 function errorTextOf(error: unknown): string {
-  if (!(error instanceof Error)) return '';
+  if (!Error.isError(error)) return '';
   const { code } = error as NodeJS.ErrnoException;
   const message = redactArguments(error.message);
   if (code === undefined) return message;

@@ -199,8 +199,8 @@ export class RedisConnection {
   }
 
   #onError(error: unknown): void {
-    this.#failure = error instanceof Error && error.message !== '' ? redactArguments(error.message) : undefined;
-    if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
+    this.#failure = Error.isError(error) && error.message !== '' ? redactArguments(error.message) : undefined;
+    if (Error.isError(error) && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     // Adjust the settings only after a failed attempt to connect. The error of an established connection says nothing about them.
     if (this.#wasReady || !this.#settings.learn(error))
       this.#callbacks.onError(error, this.#server, this.#settings.credentials);

@@ -5,7 +5,7 @@ import type { Endpoint } from './address.ts';
 const followedMax = 16;
 
 /** Returns true if a server has answered that another one owns the slot. */
-export const isRedirect = (error: unknown): boolean => error instanceof Error && error.message.startsWith('MOVED ');
+export const isRedirect = (error: unknown): boolean => Error.isError(error) && error.message.startsWith('MOVED ');
 
 /**
  * Selects the server to connect to. If a server redirects the client to another one, selects that server. Otherwise, tries all
@@ -27,7 +27,7 @@ export class ServerSelector {
   /** If the error names the server that serves the channels, selects that server and returns true. Otherwise, returns false. */
   followRedirect(error: unknown): boolean {
     // If the error names no host, the new port is on the same host as the server that answered.
-    const match = error instanceof Error ? /^MOVED \d+ (.*):(\d+)$/.exec(error.message) : null;
+    const match = Error.isError(error) ? /^MOVED \d+ (.*):(\d+)$/.exec(error.message) : null;
     if (match === null) return false;
     const [, host = '', port = ''] = match;
     this.current = this.#translate({ host: host === '' ? this.current.host : host, port: Number(port) });

@@ -1,5 +1,4 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import { crc32 } from 'node:zlib';
 import {
   InvalidError,
   type NodeId,
@@ -9,7 +8,6 @@ import {
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
-import { useNativeCrc32 } from '@paxakos/core/internal';
 import { realTime, TroubleReporter } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 import { unlistedNode } from '@paxakos/settings/internal';
@@ -99,7 +97,6 @@ class Tcp implements TcpTransport {
   #closing: Promise<void> | undefined;
 
   constructor(options: CheckedTcpOptions, listed: ReadonlyMap<NodeId, string> | undefined) {
-    useNativeCrc32(crc32);
     this.#options = options;
     this.#listed = listed;
   }

@@ -108,8 +108,7 @@ export class PeerReports {
   }
 
   #problemsOf(peer: NodeId): PeerProblems {
-    const problems = this.#problems.get(peer) ?? {};
-    this.#problems.set(peer, problems);
+    const problems = this.#problems.getOrInsert(peer, {});
     if (this.#problems.size > peersMax) this.#problems.delete(this.#problems.keys().next().value as NodeId);
     return problems;
   }

@@ -154,9 +154,10 @@ export class Cluster {
   }
 
   #machine(id: NodeId): Machine {
-    const machine = this.#machines.get(id) ?? new Machine(this.world, id, (process) => this.#started(process));
-    this.#machines.set(id, machine);
-    return machine;
+    return this.#machines.getOrInsertComputed(
+      id,
+      () => new Machine(this.world, id, (process) => this.#started(process)),
+    );
   }
 
   #started({ id, life, node }: Process): void {

@@ -1,4 +1,5 @@
 import { escapeText, isPaxakosError } from '@paxakos/core/contracts';
+import { isError } from '@paxakos/core/internal';
 import type { ErrorAnswer, Problem } from '../answers.ts';
 
 /** The HTTP status for each error code. A code that is not listed gets 503. */
@@ -80,7 +81,7 @@ export const statusOf = ({ code }: ErrorAnswer): number => statuses[code] ?? 503
 export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
   if (error instanceof Refusal) return error.answer;
   const code = isPaxakosError(error) ? error.code : 'PAXAKOS_ADMIN_INTERNAL';
-  const isShown = (hasToken || code === 'PAXAKOS_INVALID') && error instanceof Error;
+  const isShown = (hasToken || code === 'PAXAKOS_INVALID') && isError(error);
   const { effect, option, reason } = (isPaxakosError(error) ? error : {}) as Partial<ErrorAnswer>;
   const remedy = remedies[code] ?? 'look at the status and the log of this node, or ask another member';
   return {

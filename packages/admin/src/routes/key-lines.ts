@@ -3,6 +3,7 @@
 import type { StoredKey } from '@paxakos/coordination';
 import { jsonCodec } from '@paxakos/core';
 import { InvalidError, showText } from '@paxakos/core/contracts';
+import { reasonOf } from '@paxakos/core/internal';
 import { jsonLossIn } from '@paxakos/settings/internal';
 import { Refusal } from '../http/refusal.ts';
 import { lineError, shown } from './line-errors.ts';
@@ -18,8 +19,6 @@ export interface KeyLine extends LineExpiry {
 const example = 'write one object in each line, such as {"key":"a","value":1}';
 /** The allowed fields. An import ignores `version` and `isConverted`, which `map get` and `map list` print. `ttlMs` is an alias of `expiresInMs`. */
 const fieldNames: readonly string[] = ['key', 'value', 'expiresInMs', 'expiresAt', 'ttlMs', 'version', 'isConverted'];
-
-const reasonOf = (error: unknown): string => String(Object(error).message ?? error);
 
 /**
  * Returns the line of an export for one key. `readAt` is the time at which the key was read, from which its `expiresInMs` counts. Throws a `Refusal`

@@ -13,7 +13,7 @@ export async function withOutputFile<Result>(path: string, produce: Producer<Res
   try {
     return await (path === '-' ? toOutput(produce) : toFile(path, produce));
   } catch (error) {
-    throw error instanceof Error && 'syscall' in error
+    throw Error.isError(error) && 'syscall' in error
       ? writeError(path === '-' ? 'standard output' : path, error)
       : error;
   }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { reasonOf } from '@paxakos/core/internal';
 import { showText } from '@paxakos/settings';
 import { UsageError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
 
 /** The options `maps` and `codec` of a program that has no member module. */
 export interface MapOptions {

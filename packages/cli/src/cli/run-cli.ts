@@ -106,7 +106,7 @@ function createProgram(): Command {
 function refuse({ cause, code, exitCode, isPrinted, message }: CommandError, isJson: boolean): void {
   const shown = withoutSecrets(message);
   console.error(`paxakos: ${escapeText(shown, 4_000)}`);
-  if (code === 'INTERNAL' && cause instanceof Error) console.error(cause.stack?.match(/^ +at .*/gm)?.join('\n'));
+  if (code === 'INTERNAL' && Error.isError(cause)) console.error(cause.stack?.match(/^ +at .*/gm)?.join('\n'));
   if (isJson && !isPrinted) console.log(jsonOf({ error: { code, message: shown, exitCode } }));
   process.exitCode = exitCode;
 }

@@ -32,9 +32,7 @@ const accesses = new Map<string, DirectoryAccess>();
 
 /** Returns the access to a directory, and creates it at the first call. `memberFile` is the option `--member`, and `acceptsStale` is `--stale`. */
 export function accessTo(path: string, memberFile: string | undefined, acceptsStale: boolean): DirectoryAccess {
-  const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile, acceptsStale);
-  accesses.set(path, access);
-  return access;
+  return accesses.getOrInsertComputed(path, () => new DirectoryAccess(path, memberFile, acceptsStale));
 }
 
 /** Closes all directories that this command has opened, so that a service that waits for one can start. */

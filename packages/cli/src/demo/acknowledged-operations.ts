@@ -1,6 +1,6 @@
 import { type FileHandle, open, readFile, rename, truncate, writeFile } from 'node:fs/promises';
+import { reasonOf } from '@paxakos/core/internal';
 import { CommandError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
 
 /** The round and the value that an acknowledgement contained. */
 export interface Acknowledgement {

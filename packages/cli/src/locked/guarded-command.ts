@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import { reasonOf } from '@paxakos/core/internal';
 import { programPath } from '../cli/program-path.ts';
 import { CommandError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
 import type { GuardReport, GuardRequest } from './guard.ts';
 import { ProcessTree } from './process-tree.ts';
 import { runExitCodes } from './run-exit-codes.ts';

@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HoldIdRequest, HoldLine, RenewAnswer } from '@paxakos/admin';
+import { reasonOf } from '@paxakos/core/internal';
 import type { AdminClient } from '../cluster/admin-client.ts';
 import type { CommandError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
 import { machineNow } from './guard.ts';
 import type { GuardedCommand } from './guarded-command.ts';
 

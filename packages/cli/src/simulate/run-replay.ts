@@ -1,8 +1,8 @@
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core';
+import { reasonOf } from '@paxakos/core/internal';
 import { type SimulationOptions, type SimulationResult, shrink, simulate } from '@paxakos/simulator';
 import { UsageError, writeError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
 import { failureText, passedText } from './failure-text.ts';
 import type { ReplayTask } from './simulate-task.ts';
 import { simulationOptionsOf } from './simulation-options-of.ts';

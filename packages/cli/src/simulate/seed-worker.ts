@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { reasonOf } from '@paxakos/core/internal';
 import type { SimulationResult } from '@paxakos/simulator';
 import { CommandError, UsageError } from '../command-error.ts';
 import type { RunSettings } from './run-settings.ts';
@@ -15,7 +16,7 @@ export class SeedWorker {
     this.#settings = settings;
     this.#worker = new Worker(new URL('./simulation-worker.js', import.meta.url), { workerData: settings });
     this.#worker.on('message', (report: SeedReport) => this.#settle(report));
-    this.#worker.on('error', (error: unknown) => this.#over(error instanceof Error ? error.message : String(error)));
+    this.#worker.on('error', (error: unknown) => this.#over(reasonOf(error)));
     this.#worker.on('exit', (code) => this.#over(`its thread ended with exit code ${code}`));
   }
 

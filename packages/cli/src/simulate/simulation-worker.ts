@@ -1,7 +1,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { InvalidError } from '@paxakos/core';
+import { reasonOf } from '@paxakos/core/internal';
 import { type SimulationResult, shrink, simulate } from '@paxakos/simulator';
-import { reasonOf } from '../reason-of.ts';
 import type { RunSettings } from './run-settings.ts';
 import { simulationOptionsOf } from './simulation-options-of.ts';
 

@@ -39,7 +39,7 @@ const coordinationPaths = /^\/api\/(maps?|locks|schedules|jobs)(\/|$)/;
 /** True if the service is known to apply the entries of maps and locks. A service that does not would halt at such an entry permanently. */
 function isCoordinated({ content, declared, hasSnapshot }: LoadedDirectory): boolean {
   if (declared !== undefined) return 'maps' in declared;
-  return !(content instanceof Error) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
+  return !Error.isError(content) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
 }
 
 /** Returns an error if the state that this command has loaded may differ from the state that the service itself would have. */
@@ -47,7 +47,7 @@ function stateRefusal(loaded: LoadedDirectory): CommandError | undefined {
   const { content, declared, directory, hasModule, unreadable } = loaded;
   if (unreadable !== undefined)
     return refusal(`the log in ${directory} has ${unreadable}: ${passModule}, with its codec`);
-  if (content instanceof Error) {
+  if (Error.isError(content)) {
     const { entryType } = content as { readonly entryType?: string };
     if (isPaxakosError(content, 'PAXAKOS_OUTDATED')) {
       const entry = `an entry of the type ${showText(entryType ?? '')}`;
@@ -79,7 +79,7 @@ export function readRefusal(loaded: LoadedDirectory, path: string): CommandError
   if (path !== '/api/backup' || unreadable !== undefined) return stateRefusal(loaded);
   // The log could not be applied to its end. If the cause is that a handler of the `--member` module has thrown, still allow the backup, which then
   // ends before that entry.
-  if (content instanceof Error)
+  if (Error.isError(content))
     return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(loaded);
   // Refuse to back up a directory that has no data, and whose service is not known to have maps. This command always loads a directory with maps, so
   // the backup would contain empty ones, which a service without maps could not read.

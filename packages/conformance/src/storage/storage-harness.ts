@@ -126,7 +126,7 @@ export async function expectCode(work: () => Promise<unknown>, code: StorageErro
   expect(error !== undefined, `${what}: rejects`);
   expect(
     isPaxakosError(error, code),
-    `${what}: rejects with a StorageError of code ${code}, not with ${error instanceof Error ? error.message : typeof error}`,
+    `${what}: rejects with a StorageError of code ${code}, not with ${Error.isError(error) ? error.message : typeof error}`,
   );
 }
 

@@ -138,7 +138,7 @@ async function openWhileDown(harness: TransportHarness): Promise<void> {
       (error: unknown) => error,
     );
   const error = await ends('open while the bus is down', opening);
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  const code = Error.isError(error) && 'code' in error ? error.code : undefined;
   expect(code === 'PAXAKOS_TRANSPORT', 'open rejects with a TransportError while the bus is down');
   await ends('close while the bus is down', transport.close());
   await busOf(harness).start();

@@ -73,7 +73,7 @@ async function openAgain(harness: TransportHarness): Promise<void> {
         (error: unknown) => error,
       );
     const error = await ends('open, called again', opening);
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = Error.isError(error) && 'code' in error ? error.code : undefined;
     expect(
       code === 'PAXAKOS_TRANSPORT',
       `open rejects with a TransportError ${transport === a.transport ? 'when called again' : 'after close'}`,

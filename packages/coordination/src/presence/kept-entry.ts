@@ -147,9 +147,6 @@ export class KeptEntry implements OwnPresence {
 }
 
 function pendingUpdate(): Update {
-  let ends!: Pick<Update, 'resolve' | 'reject'>;
-  const done = new Promise<void>((resolve, reject) => {
-    ends = { resolve, reject };
-  });
-  return { value: undefined, done, ...ends };
+  const { promise: done, resolve, reject } = Promise.withResolvers<void>();
+  return { value: undefined, done, resolve, reject };
 }

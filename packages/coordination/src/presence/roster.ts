@@ -36,7 +36,7 @@ export class Roster {
     const before = new Map<string, Version | undefined>();
     const change = (id: string, changed: (versions: readonly Version[]) => Version[]): void => {
       const versions = this.#byId.get(id) ?? [];
-      if (!before.has(id)) before.set(id, versions[0]);
+      before.getOrInsert(id, versions[0]);
       const next = changed(versions).sort((one, other) => other.revision - one.revision || one.token - other.token);
       if (next.length === 0) this.#byId.delete(id);
       else this.#byId.set(id, next);

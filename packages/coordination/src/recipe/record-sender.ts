@@ -41,9 +41,7 @@ export class RecordSender {
   #failures = 0;
 
   static of(link: ClusterLink): RecordSender {
-    const sender = RecordSender.#senders.get(link) ?? new RecordSender(link);
-    RecordSender.#senders.set(link, sender);
-    return sender;
+    return RecordSender.#senders.getOrInsertComputed(link, () => new RecordSender(link));
   }
 
   private constructor(link: ClusterLink) {

@@ -45,9 +45,7 @@ const byMember = new WeakMap<LocalLink, MemberClocks>();
 /** Returns the clocks of a member. The first call must happen during an `install`. */
 export function memberClocksOf(host: InternalHost): MemberClocks {
   const link = LocalLink.of(host);
-  const clocks = byMember.get(link) ?? new ClockPoll(host);
-  byMember.set(link, clocks);
-  return clocks;
+  return byMember.getOrInsertComputed(link, () => new ClockPoll(host));
 }
 
 /** The interval at which the members are asked for their time again, and the time after which the poll fails, in milliseconds. */
@@ -124,7 +122,7 @@ class ClockPoll implements MemberClocks {
         this.#question = undefined;
         this.#cancelRepeat?.();
         limit.cancel();
-        if (result instanceof Error) reject(result);
+        if (Error.isError(result)) reject(result);
         else resolve(result);
       };
     });

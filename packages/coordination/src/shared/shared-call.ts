@@ -15,17 +15,17 @@ export class SharedCall<Result> {
   /** The effect that the call has if it ends now, without a result. */
   effect: AppendEffect = 'none';
   isOver = false;
-  #resolve!: (result: Result) => void;
-  #reject!: (error: unknown) => void;
+  readonly #resolve: (result: Result) => void;
+  readonly #reject: (error: unknown) => void;
   #unwatch: (() => void) | undefined;
 
   /** With `watchesLater`, the signal is ignored until `watchSignal` is called. A call that ends at once then needs no abort listener. */
   constructor(signal: AbortSignal | undefined, watchesLater = false) {
     this.signal = signal;
-    this.result = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
+    const { promise, resolve, reject } = Promise.withResolvers<Result>();
+    this.result = promise;
+    this.#resolve = resolve;
+    this.#reject = reject;
     if (!watchesLater) this.watchSignal();
   }
 

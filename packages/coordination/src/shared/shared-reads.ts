@@ -1,3 +1,4 @@
+import { isError } from '@paxakos/core/internal';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { requestFor, type SharedCall } from './shared-call.ts';
 
@@ -72,7 +73,7 @@ export async function readTogether<Call extends OpenCall, Result>(
 
 /** Copies an error, so that each caller can modify its own. */
 function copyOf(error: unknown): unknown {
-  if (!(error instanceof Error)) return error;
+  if (!isError(error)) return error;
   const copy = Object.setPrototypeOf(new Error(error.message), Object.getPrototypeOf(error)) as Error;
   return Object.assign(Object.defineProperties(copy, Object.getOwnPropertyDescriptors(error)), { stack: error.stack });
 }

@@ -1,10 +1,10 @@
 import { InvalidError } from '../contracts/index.ts';
 import { scratch, shortLengthMax } from './short-bytes.ts';
 
-// npm only warns about `engines`. A member on an older runtime would start, and then fail to decode an entry that the others apply.
-if (typeof Uint8Array.fromBase64 !== 'function')
+// npm only warns about `engines`. A member on an older runtime would start, and then fail at an entry that the others apply.
+if (typeof Uint8Array.fromBase64 !== 'function' || typeof Map.prototype.getOrInsert !== 'function')
   throw new Error(
-    'this runtime lacks Uint8Array.fromBase64, which paxakos needs: use Node.js 26 or newer, or a current browser',
+    'this runtime lacks Uint8Array.fromBase64 or Map.prototype.getOrInsert, which paxakos needs: use Node.js 26 or newer, or a current browser',
   );
 
 const strictly = { lastChunkHandling: 'strict' } as const;

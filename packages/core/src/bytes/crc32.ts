@@ -1,3 +1,5 @@
+import { nativeCrc } from '../platform/native-crc.ts';
+
 const sliceCount = 16;
 
 /**
@@ -41,25 +43,18 @@ function fold(value: number, slice: number): number {
   );
 }
 
-type NativeCrc32 = (bytes: Uint8Array, previous: number) => number;
-
-let native: NativeCrc32 | undefined;
 /** For fewer bytes than this, the call of native code costs more than it saves. */
-const nativeBytesMin = 1_024;
-
-/** Lets `crc32` use the function of Node.js's `zlib` for long arrays. Core cannot import it, so a plugin for Node.js passes it in. */
-export function useNativeCrc32(crc32OfZlib: NativeCrc32): void {
-  native = crc32OfZlib;
-}
+const nativeBytesMin = 256;
 
 /**
  * Returns the CRC-32 (ISO 3309, as in zlib, PNG and Ethernet) of `bytes` from `from` up to, but not including, `to`. To checksum
  * several arrays as one, pass the checksum of the earlier bytes as `previous`.
  *
- * Each step processes 16 bytes (Kounavis and Berry, 2005). In plain JavaScript, this reaches about 2 GB/s.
+ * Short arrays, and all arrays in a browser, use tables. Each step processes 16 bytes (Kounavis and Berry, 2005), which reaches about 2 GB/s.
  */
 export function crc32(bytes: Uint8Array, from = 0, to: number = bytes.length, previous = 0): number {
-  if (native !== undefined && to - from >= nativeBytesMin) return native(bytes.subarray(from, to), previous >>> 0);
+  const native = to - from < nativeBytesMin ? undefined : nativeCrc();
+  if (native !== undefined) return native(bytes.subarray(from, to), previous >>> 0);
   let crc = ~previous;
   let at = from;
   for (const end = to - 15; at < end; at += 16) {

@@ -24,11 +24,7 @@ export class TroubleCounter {
 
   /** Counts a problem. `reason` must be one of a fixed set of strings. `detail` describes this particular occurrence. */
   count(type: CommunicatorTrouble['type'], reason: string, peer?: string, detail?: string): void {
-    let tally = this.#tallies.get(reason);
-    if (tally === undefined) {
-      tally = { count: 0, nextAt: 1, reported: 0 };
-      this.#tallies.set(reason, tally);
-    }
+    const tally = this.#tallies.getOrInsertComputed(reason, () => ({ count: 0, nextAt: 1, reported: 0 }));
     tally.count++;
     if (tally.count < tally.nextAt) return;
     const count = tally.count - tally.reported;

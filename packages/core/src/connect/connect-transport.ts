@@ -1,5 +1,5 @@
 import { InvalidError, type Transport, TransportError } from '../contracts/index.ts';
-import { splitAddress } from '../internal/index.ts';
+import { reasonOf, splitAddress } from '../internal/index.ts';
 import { namedMemoryTransport } from './named-memory-transport.ts';
 
 /** The options of `connectTransport`. */
@@ -96,8 +96,6 @@ async function loadIfInstalled(
     throw error;
   }
 }
-
-const reasonOf = (error: unknown): string => String((error as Error | undefined)?.message ?? error);
 
 /** The code of such an error is the same for a package and for one of its dependencies, and no field has the name. If the text has none, assume `name`. */
 const missingPackageOf = (error: unknown, name: string): string =>

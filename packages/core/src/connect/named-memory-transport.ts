@@ -8,11 +8,7 @@ const receivers = new WeakMap<MemoryNetwork, Map<string, Set<(frame: Uint8Array)
 
 /** Creates a transport in the in-memory network with this name. The transport gets the id of the node that opens it. */
 export function namedMemoryTransport(name: string): Transport {
-  let network = networks.get(name);
-  if (network === undefined) {
-    network = memoryNetwork();
-    networks.set(name, network);
-  }
+  const network = networks.getOrInsertComputed(name, () => memoryNetwork());
   return new NamedMemoryTransport(network);
 }
 
@@ -43,10 +39,10 @@ class NamedMemoryTransport implements Transport {
     const transport = this.#network.transport(self.id);
     this.#transport = transport;
     transport.onTrouble?.((trouble) => this.#listener?.(trouble));
-    const byName = receivers.get(this.#network) ?? new Map<string, Set<typeof deliver>>();
+    const byName = receivers.getOrInsertComputed(this.#network, () => new Map());
     const name = JSON.stringify([cluster, self.id]);
-    const twins = byName.get(name) ?? new Set();
-    receivers.set(this.#network, byName.set(name, twins.add(deliver)));
+    const twins = byName.getOrInsertComputed(name, () => new Set());
+    twins.add(deliver);
     this.#leave = () => {
       if (twins.delete(deliver) && twins.size === 0) byName.delete(name);
     };

@@ -1,4 +1,5 @@
 import { describeNoQuorum } from './describe-no-quorum.ts';
+import { isError } from './is-error.ts';
 import type { ChangeRefusal } from './member-change.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { NodeId, RoundNum } from './numbers.ts';
@@ -48,7 +49,7 @@ export class InvalidError extends PaxakosError {
 const stopAdvice = (): string => Reflect.get(globalThis, Symbol.for('paxakos.stopAdvice')) ?? '';
 
 /** Returns the end of the message of a call that the end of its node has interrupted. `cause` is the error that has ended the node, if any. */
-const endText = (cause: unknown): string => (cause instanceof Error ? `: ${cause.message}` : stopAdvice());
+const endText = (cause: unknown): string => (isError(cause) ? `: ${cause.message}` : stopAdvice());
 
 /** The node is stopping, has stopped, or has failed with the error in `cause`. Code: `PAXAKOS_STOPPED`. */
 export class StoppedError extends PaxakosError {
@@ -434,7 +435,7 @@ export class AbortedError extends AppendError {
 /** A decoration threw an error that is not an `AppendError`. The `cause` is that error. Code: `PAXAKOS_DECORATION`. */
 export class DecorationAppendError extends AppendError {
   constructor(effect: AppendEffect, cause: unknown) {
-    const why = cause instanceof Error ? `: ${cause.message}` : '';
+    const why = isError(cause) ? `: ${cause.message}` : '';
     super('PAXAKOS_DECORATION', effect, `the append failed in a decoration${why}`, { cause });
   }
 }

@@ -1,6 +1,5 @@
 import { crc32 } from '../bytes/crc32.ts';
 import { SnapshotError } from '../contracts/index.ts';
-import { runningChecksum } from './running-checksum.ts';
 
 /**
  * The highest format version of a snapshot. Version 2 has the same sections as version 1. It is used for a state that the application has migrated,
@@ -44,7 +43,7 @@ export function* encodeSections(sections: Iterable<Section>, version = 1): Gener
   yield Uint8Array.of(...magic, version);
   let checksum = 0;
   for (const { type, bytes } of sections) {
-    checksum = runningChecksum(bytes, checksum);
+    checksum = crc32(bytes, 0, bytes.length, checksum);
     yield headerOf(type, bytes.length, checksum);
     if (bytes.length > 0) yield bytes;
   }
@@ -95,7 +94,7 @@ export class SectionReader {
     const { type, length, checksum } = this.#header;
     const bytes = this.#take(length);
     this.#header = undefined;
-    this.#checksum = runningChecksum(bytes, this.#checksum);
+    this.#checksum = crc32(bytes, 0, bytes.length, this.#checksum);
     if (this.#checksum !== checksum) throw damaged();
     if (type === 'end') {
       this.#hasEnded = true;

@@ -1,4 +1,5 @@
 import { escapeText, isPaxakosError, showText } from '../contracts/index.ts';
+import { isError } from '../contracts/is-error.ts';
 import { fieldNamesOf, fieldOf, thrownFields } from '../plugin-kit/thrown-fields.ts';
 
 /** A log line names at most this many causes, each with at most this many characters. The limit also ends a cycle of causes. */
@@ -15,7 +16,7 @@ export function thrownText(error: unknown): string {
     if (isPaxakosError(error)) return error.message;
     const fields = thrownFields(error);
     const [message, code] = [fieldOf(error, 'message'), fieldOf(error, 'code')];
-    const hasMessage = typeof message === 'string' && !(error instanceof Error);
+    const hasMessage = typeof message === 'string' && !isError(error);
     const text = hasMessage ? message : fields === undefined ? String(error) : ownTextOf(error);
     if (text === '') return (fields && fieldsText(error as object, fields)) || noText;
     const summary = typeof code === 'string' && !text.includes(code) ? `${text} (${code})` : text;
@@ -27,6 +28,9 @@ export function thrownText(error: unknown): string {
     return noText;
   }
 }
+
+/** Returns the message of an error, and the `thrownText` of any other value. */
+export const reasonOf = (error: unknown): string => (isError(error) ? error.message : thrownText(error));
 
 /** Returns the text that an object gives itself, or `''`. The text of an array, a buffer or a function would be its whole content. */
 function ownTextOf(value: unknown): string {

@@ -2,7 +2,6 @@
 
 export { binaryCodecOf, decodeWith } from '../bytes/binary-codec.ts';
 export { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
-export { useNativeCrc32 } from '../bytes/crc32.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { detached } from '../bytes/is-bytes.ts';
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
@@ -20,6 +19,7 @@ export type {
   OpenRounds,
 } from '../contracts/internal-host.ts';
 export { defineInternalDecoration, type InternalHost, internalHost } from '../contracts/internal-host.ts';
+export { isError } from '../contracts/is-error.ts';
 export type { EntryOfType } from '../contracts/log-entry.ts';
 export type { LoggedEntry } from '../contracts/logged-entry.ts';
 export type { MemberChange, Rejoin } from '../contracts/member-change.ts';
@@ -32,7 +32,8 @@ export { type FakeClock, fakeTime } from '../platform/fake-time.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';
 export { fieldOf } from '../plugin-kit/thrown-fields.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
-export { causesOf, causesText, thrownText } from './causes.ts';
+export { abortable } from './abortable.ts';
+export { causesOf, causesText, reasonOf, thrownText } from './causes.ts';
 export { cleanNames } from './clean-names.ts';
 export { Estimate } from './estimate.ts';
 export {

@@ -61,8 +61,7 @@ export class OpenCalls {
   ): Target {
     for (const call of calls) {
       const method = (target[call] as Method).bind(target);
-      const count = this.#counts.get(call) ?? new CallCount(this.#limits[call] ?? openCallsMax);
-      this.#counts.set(call, count);
+      const count = this.#counts.getOrInsertComputed(call, () => new CallCount(this.#limits[call] ?? openCallsMax));
       const limited: Method = (...given) => {
         if (isExempt?.(given[0]) === true) return method(...given);
         if (count.open >= count.max) {

@@ -1,4 +1,5 @@
 import { type Clock, escapeText } from '../contracts/index.ts';
+import { isError } from '../contracts/is-error.ts';
 import { causesText, thrownText } from './causes.ts';
 
 /**
@@ -59,7 +60,7 @@ export class UnheardEvents {
 /** Returns the stack frames of an error. Prefers those of its cause, which are closer to the fault. */
 function framesOf(error: unknown): string {
   try {
-    const { stack, message } = Object(Object(error).cause instanceof Error ? Object(error).cause : error) as Error;
+    const { stack, message } = Object(isError(Object(error).cause) ? Object(error).cause : error) as Error;
     // Removes the message from the stack first, because the message may have lines that look like stack frames.
     const frames = stack?.replace(message, '').match(/^ +at .*/gm) ?? [];
     return frames

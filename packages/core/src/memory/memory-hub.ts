@@ -147,10 +147,15 @@ export class MemoryHub {
   }
 
   #receiverOf(cluster: string, id: NodeId): Receiver {
-    const receivers = this.#receivers.get(id) ?? new Map<string, Receiver>();
-    const receiver = receivers.get(cluster) ?? { id, deliver: undefined, replaced: [], frames: 0, bytes: 0, held: [] };
-    this.#receivers.set(id, receivers.set(cluster, receiver));
-    return receiver;
+    const receivers = this.#receivers.getOrInsertComputed(id, () => new Map());
+    return receivers.getOrInsertComputed(cluster, () => ({
+      id,
+      deliver: undefined,
+      replaced: [],
+      frames: 0,
+      bytes: 0,
+      held: [],
+    }));
   }
 
   #send(delivery: Delivery, delayMs: number): boolean {

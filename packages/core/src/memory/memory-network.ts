@@ -144,10 +144,8 @@ class FaultyNetwork implements MemoryNetwork {
   }
 
   #linkOf(from: NodeId, to: NodeId): Link {
-    const links = this.#links.get(from) ?? new Map<NodeId, Link>();
-    const link = links.get(to) ?? { faults: this.#common, carriedAt: 0 };
-    this.#links.set(from, links.set(to, link));
-    return link;
+    const links = this.#links.getOrInsertComputed(from, () => new Map());
+    return links.getOrInsertComputed(to, () => ({ faults: this.#common, carriedAt: 0 }));
   }
 
   #unlessCut(from: NodeId, to: NodeId): Link | undefined {

@@ -115,9 +115,7 @@ class VolatileStorage implements Storage {
 
   #keep(record: StoredRecord): void {
     for (let bucket = bucketOf(record.from); bucket <= bucketOf(record.to); bucket++) {
-      const records = this.#buckets.get(bucket);
-      if (records === undefined) this.#buckets.set(bucket, [record]);
-      else records.push(record);
+      this.#buckets.getOrInsert(bucket, []).push(record);
     }
   }
 

@@ -1,6 +1,8 @@
 // A program may throw any value, such as the response of an HTTP client. That response explains the failure in a few top-level fields, and has the
 // credentials of the request in its nested ones. So a log gets only plain top-level fields, and none that looks like a secret.
 
+import { isError } from '../contracts/is-error.ts';
+
 /** The fields that explain a failure. They come first, and may be getters, as on the `Response` of `fetch`. */
 const explanatory: readonly string[] = [
   'name',
@@ -38,10 +40,6 @@ export function fieldOf(value: unknown, name: PropertyKey): unknown {
   }
 }
 
-/** Returns true for an `Error`, even one from another realm, such as the sandbox of a test runner. */
-const isError = (value: object): boolean =>
-  value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';
-
 /** Returns the names of the own fields. The indexes of binary data are left out, because they are its content. */
 export const fieldNamesOf = (value: object): readonly string[] => (ArrayBuffer.isView(value) ? [] : Object.keys(value));
 
@@ -62,7 +60,7 @@ export function thrownFields(thrown: unknown): Readonly<Record<string, string | 
     if (isShown && fields.size < fieldsMax) fields.set(name, value as string | number | boolean);
   };
   try {
-    if (isError(thrown as object)) return undefined;
+    if (isError(thrown)) return undefined;
     for (const name of explanatory) add(name, fieldOf(thrown, name), true);
     for (const name of fieldNamesOf(thrown as object)) {
       if (fields.size === fieldsMax) break;

@@ -101,8 +101,7 @@ export class TroubleReporter {
   }
 
   #outageOf(peer: NodeId | undefined): Outage {
-    const outage = this.#outages.get(peer) ?? { reasons: new Map(), isLasting: false };
-    this.#outages.set(peer, outage);
+    const outage = this.#outages.getOrInsertComputed(peer, () => ({ reasons: new Map(), isLasting: false }));
     if (this.#outages.size > outagesMax) this.#outages.delete(this.#outages.keys().next().value);
     return outage;
   }

@@ -4,7 +4,7 @@ import test from 'ava';
 import * as fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
 import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
-import { crc32, useNativeCrc32 } from '../../src/bytes/crc32.ts';
+import { crc32 } from '../../src/bytes/crc32.ts';
 import { decodeUtf8, encodeUtf8, isText } from '../../src/bytes/utf8.ts';
 import { node, number } from '../communicator/arbitraries.ts';
 
@@ -122,10 +122,10 @@ test('crc32: returns the same checksum as zlib', async (t) => {
   );
 });
 
-test('crc32: gives the same checksums once it uses zlib', (t) => {
+test('crc32: continues a checksum across the tables and native code', (t) => {
   const bytes = new Uint8Array(5_000).map((_, at) => at * 7 + (at >>> 8));
-  const checksums = (): number[] => [crc32(bytes), crc32(bytes, 3, 4_001), crc32(bytes, 9, 2_000, 0xfedcba98)];
-  const before = checksums();
-  useNativeCrc32(zlibCrc32);
-  t.deepEqual(checksums(), before);
+  let inPieces = 0;
+  for (let at = 3; at < 4_003; at += 100) inPieces = crc32(bytes, at, at + 100, inPieces);
+  t.is(crc32(bytes, 3, 4_003), inPieces);
+  t.is(crc32(bytes, 103, 4_003, crc32(bytes, 3, 103)), inPieces);
 });

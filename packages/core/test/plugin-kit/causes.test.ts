@@ -63,7 +63,7 @@ const texts: Readonly<Record<string, readonly [thrown: unknown, text: string]>> 
   'an object with its own text': [{ toString: () => 'declined' }, 'declined'],
   'a revoked proxy': [revoked.proxy, 'a value without a text'],
   'an error': [Object.assign(new RangeError('no'), { code: 'E1', status: 402 }), 'RangeError: no (E1)'],
-  'an error of another realm': [runInNewContext('new Error("no")'), 'no'],
+  'an error of another realm': [runInNewContext('new Error("no")'), 'Error: no'],
   'a string': ['no seats', 'no seats'],
   'an empty string': ['', 'a value without a text'],
   'a symbol': [Symbol('no'), 'Symbol(no)'],

@@ -113,7 +113,7 @@ export class BulkGate implements Route {
     else {
       this.#waiting.add(gated);
       this.#waitingBytes += payload.length;
-      this.#waitingOf.set(gated.session, (this.#waitingOf.get(gated.session) ?? new Set<GatedAppend>()).add(gated));
+      this.#waitingOf.getOrInsertComputed(gated.session, () => new Set()).add(gated);
     }
     return {
       cancel: (errorOf) =>

@@ -38,8 +38,7 @@ export class LogFeed {
    * second, so the copies would otherwise fill a narrow link over which the member is fetching the log (H83).
    */
   #countRequest(id: NodeId): boolean {
-    const lag = this.#lags.get(id) ?? { round: this.#host.node.committed, requests: 0 };
-    this.#lags.set(id, lag);
+    const lag = this.#lags.getOrInsertComputed(id, () => ({ round: this.#host.node.committed, requests: 0 }));
     lag.requests += 1;
     return Number.isInteger(Math.log2(lag.requests)) || lag.requests % requestsMax === 0;
   }

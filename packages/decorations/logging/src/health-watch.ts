@@ -126,8 +126,12 @@ export class HealthWatch {
   }
 
   #note({ code, message, remedy }: HealthProblem): void {
-    const open = this.#open.get(code) ?? { since: this.#checkedAt, seenAt: 0, loggedAt: undefined, shape: '' };
-    this.#open.set(code, open);
+    const open = this.#open.getOrInsertComputed(code, () => ({
+      since: this.#checkedAt,
+      seenAt: 0,
+      loggedAt: undefined,
+      shape: '',
+    }));
     const now = this.#host.clock.now();
     open.seenAt = now;
     const { loggedAt, since, shape } = open;

@@ -1,4 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
+import { isError } from '@paxakos/core/internal';
 
 /** Logs one line. `fields` contains `node` and `code`, and sometimes `peer` or `err`. */
 export type LogMethod = (fields: object, message: string) => void;
@@ -60,7 +61,7 @@ const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger
  */
 const overWinston = (logger: Winston): Logger =>
   over(allLevels, (level, fields, message) =>
-    logger[level]?.({ ...fields, message, ...(fields.err instanceof Error && { stack: fields.err.stack }) }),
+    logger[level]?.({ ...fields, message, ...(isError(fields.err) && { stack: fields.err.stack }) }),
   );
 
 /** Adapts a NestJS logger to `Logger`. Passes only the text, because NestJS treats a further argument as a context, or as another message. */

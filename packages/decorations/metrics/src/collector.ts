@@ -24,8 +24,7 @@ export function register(registry: AnyRegistry, source: Source): void {
 }
 
 export function addFamilies(registry: AnyRegistry, added: Readonly<Record<string, Family>>): void {
-  const collector = collectors.get(registry) ?? new Collector();
-  collectors.set(registry, collector);
+  const collector = collectors.getOrInsertComputed(registry, () => new Collector());
   for (const [family, declared] of Object.entries(added)) {
     const metric = collector.metricOf(family, declared);
     // Registering the same metric again does nothing. Restore its name first, because a scrape in OpenMetrics format cuts off `_total`.
@@ -81,8 +80,7 @@ class Collector {
       // Read `metric.name` at each scrape, because for the OpenMetrics format the registry changes the name of a counter.
       get: async (): Promise<object> => ({ ...fields, name: metric.name, values: await this.#valuesOf(family) }),
     };
-    if (!this.#metrics.has(family)) this.#metrics.set(family, metric as unknown as Metric);
-    return this.#metrics.get(family) as Metric;
+    return this.#metrics.getOrInsert(family, metric as unknown as Metric);
   }
 
   async #valuesOf(family: string): Promise<readonly object[]> {

@@ -89,8 +89,7 @@ function wrapped(field: unknown): unknown {
   if (field instanceof Map) return new Map(Array.from(field, ([key, each]) => [key, wrapped(each)]));
   if (Array.isArray(field)) return field.some(isPart) ? field.map(wrapped) : field;
   if (!isPart(field)) return field;
-  if (!wrappers.has(field)) wrappers.set(field, wrapperOf(field));
-  return wrappers.get(field);
+  return wrappers.getOrInsertComputed(field, () => wrapperOf(field));
 }
 
 const wrappedFields = (fields: Part, keys = Reflect.ownKeys({ ...fields })): Part =>

@@ -10,6 +10,7 @@ import {
   trace,
 } from '@opentelemetry/api';
 import { type AppendFunction, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
+import { isError } from '@paxakos/core/internal';
 import type { ObservedOperation, Observer } from '@paxakos/link/internal';
 
 interface SpanPlan<Result> {
@@ -120,11 +121,10 @@ function linksTo(traceparent: unknown): Link[] {
 const plainCodes = /^PAXAKOS_(NO_QUORUM|OVERLOADED|PASSIVE|STOPPED|UNFOUNDED|UPGRADE|LEASE_TIMEOUT)$/;
 
 function recordFailure(span: Span, error: unknown, runsUserCode: boolean): void {
-  const isError = error instanceof Error;
-  const type = isPaxakosError(error) ? error.code : isError ? error.name : '_OTHER';
+  const type = isPaxakosError(error) ? error.code : isError(error) ? error.name : '_OTHER';
   const isShown = isPaxakosError(error) ? plainCodes.test(type) : runsUserCode;
-  span.setStatus({ code: SpanStatusCode.ERROR, ...(isError && { message: isShown ? error.message : type }) });
+  span.setStatus({ code: SpanStatusCode.ERROR, ...(isError(error) && { message: isShown ? error.message : type }) });
   span.setAttribute('error.type', type);
   if (isPaxakosError(error) && 'effect' in error) span.setAttribute('paxakos.effect', String(error.effect));
-  if (isError) span.recordException(isShown ? error : { name: type });
+  if (isError(error)) span.recordException(isShown ? error : { name: type });
 }

@@ -354,10 +354,7 @@ export class ClusterMonitor {
    * count, unless `isTick` is true. Such a caller counts its waits instead of measuring time, so a block costs it only one wait.
    */
   async #until(condition: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
-    let end = (): void => {};
-    const ended = new Promise<void>((resolve) => {
-      end = resolve;
-    });
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     const check = (): void => {
       if (condition() || this.#isOver || signal?.aborted) end();
     };

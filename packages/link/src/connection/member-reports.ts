@@ -175,11 +175,12 @@ export class MemberReports {
   }
 
   #reportOf(id: NodeId): Report {
-    const known = this.#reports.get(id);
-    if (known !== undefined) return known;
-    const report = { heardAt: Number.NaN, isServing: false, foreign: undefined, trouble: undefined };
-    this.#reports.set(id, report);
-    return report;
+    return this.#reports.getOrInsertComputed(id, () => ({
+      heardAt: Number.NaN,
+      isServing: false,
+      foreign: undefined,
+      trouble: undefined,
+    }));
   }
 }
 

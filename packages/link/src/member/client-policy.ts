@@ -6,8 +6,7 @@ import {
   type NodeId,
   type Sender,
 } from '@paxakos/core/contracts';
-import { isThenable } from '@paxakos/core/internal';
-import { unlessAborted } from '@paxakos/core/plugin-kit';
+import { abortable, isThenable } from '@paxakos/core/internal';
 import { ForbiddenError } from '@paxakos/errors';
 import { escapeText, showText } from '@paxakos/settings';
 import type {
@@ -94,14 +93,12 @@ export class ClientPolicy {
   callerOf(sender: Sender, signal: AbortSignal): ScreenedCaller {
     // Ends the wait for `authorize` when the request is cancelled. If `authorize` never settles, it must not delay the client's
     // later appends for ever.
-    const bounded = <Result>(work: Promise<Result>): Promise<Result> =>
-      unlessAborted(work, signal, (reason) => new AbortedError('none', reason));
     return {
       id: sender.id,
       signal,
       isRestricted: this.#authorize !== undefined,
-      demand: (accesses) => bounded(this.#demand(sender, accesses)),
-      shown: (listing, items, accessesOf) => bounded(this.#shown(sender, signal, listing, items, accessesOf)),
+      demand: (accesses) => abortable(this.#demand(sender, accesses), signal),
+      shown: (listing, items, accessesOf) => abortable(this.#shown(sender, signal, listing, items, accessesOf), signal),
     };
   }
 

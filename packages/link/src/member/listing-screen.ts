@@ -65,8 +65,6 @@ export class ListingScreen {
 
   #allows(access: ClientAccess): Promise<boolean> {
     const id = JSON.stringify(access);
-    const isAllowed = this.#unknownResults.get(id) ?? this.#policy.allows(access);
-    this.#unknownResults.set(id, isAllowed);
-    return isAllowed;
+    return this.#unknownResults.getOrInsertComputed(id, () => this.#policy.allows(access));
   }
 }

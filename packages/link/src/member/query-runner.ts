@@ -1,7 +1,7 @@
 import { jsonCodec } from '@paxakos/core';
 import { AbortedError, InvalidError, isPaxakosError, type RoundNum, StoppedError } from '@paxakos/core/contracts';
-import { binaryCodecOf, type InternalHost } from '@paxakos/core/internal';
-import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
+import { abortable, binaryCodecOf, type InternalHost } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { AsyncService, ClientService } from '../contracts/client-service.ts';
 import type { QueryRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
@@ -118,11 +118,7 @@ export class QueryRunner {
     if (service !== undefined) {
       if (asked.isLinearizable || node.round < asked.minRound)
         await node.read(() => {}, { consistency: 'linearizable', ...(signal && { signal }) });
-      const value = await unlessAborted(
-        Promise.resolve(service.answer(request, signal ?? this.#host.signal)),
-        signal,
-        (reason) => new AbortedError('none', reason),
-      );
+      const value = await abortable(Promise.resolve(service.answer(request, signal ?? this.#host.signal)), signal);
       return asked.finish(value, node.round);
     }
     const served = this.#servedAs(name);
@@ -232,11 +228,10 @@ export class QueryRunner {
 }
 
 function queueOf({ asker, service }: Query<unknown>): QueryQueue {
-  const known = asker.queues.get(service);
-  if (known !== undefined) return known;
-  const queue: QueryQueue = { waiting: new Set(), isBackedUp: () => asker.isBackedUp(service) };
-  asker.queues.set(service, queue);
-  return queue;
+  return asker.queues.getOrInsertComputed(service, () => ({
+    waiting: new Set(),
+    isBackedUp: () => asker.isBackedUp(service),
+  }));
 }
 
 function wakeAll(queries: Iterable<RunningQuery>): void {

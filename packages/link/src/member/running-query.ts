@@ -33,7 +33,7 @@ export class RunningQuery implements QueryWait {
     const { byKey } = this.#served;
     for (const key of this.#keys) if (byKey.get(key)?.delete(this) && byKey.get(key)?.size === 0) byKey.delete(key);
     this.#keys = [...keys];
-    for (const key of this.#keys) byKey.set(key, (byKey.get(key) ?? new Set()).add(this));
+    for (const key of this.#keys) byKey.getOrInsertComputed(key, () => new Set()).add(this);
   }
 
   wake(): void {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
+import { reasonOf } from '@paxakos/core/internal';
 import { applicationModulePaths, folderOf } from '../packages/installed-packages.ts';
 
 /**
@@ -125,8 +126,4 @@ function remedyFor(reason: string): string {
   const [needed] = /^@paxakos\/[\w-]+/.exec(missingPackage.exec(reason)?.[1] ?? '') ?? [];
   if (needed !== undefined) return installRemedy(needed);
   return 'reinstall it with its peers, and check that it supports this version of paxakos';
-}
-
-function reasonOf(error: unknown): string {
-  return String(isRecord(error) && 'message' in error ? error.message : error);
 }

@@ -1,6 +1,6 @@
 import type { ClientEvent } from '@paxakos/client';
 import { isPaxakosError } from '@paxakos/core';
-import { thrownText } from '@paxakos/core/internal';
+import { reasonOf } from '@paxakos/core/internal';
 import type { ProblemLog } from '@paxakos/logging/internal';
 
 /** Logs an event of a client, if an operator should know about it. */
@@ -31,11 +31,7 @@ export function logClientEvent(log: ProblemLog, event: ClientEvent): void {
       return log.hookError(event.hook, event.error);
     case 'failure': {
       const code = isPaxakosError(event.error) ? event.error.code : 'failure';
-      return log.always('error', `this client has failed: ${textOf(event.error)}`, { code, err: event.error });
+      return log.always('error', `this client has failed: ${reasonOf(event.error)}`, { code, err: event.error });
     }
   }
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : thrownText(error);
 }

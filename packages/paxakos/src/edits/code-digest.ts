@@ -51,9 +51,7 @@ const digests: WeakMap<object, string> = new WeakMap();
 /** Returns the digest of a state's code. It is computed at the first call for this factory, and then cached. */
 export function loadedDigest(factory: object, files: readonly string[]): string {
   const functions = ['create', 'thaw'].map((name) => Reflect.get(factory, name));
-  const digest = digests.get(factory) ?? codeDigest(files, functions);
-  digests.set(factory, digest);
-  return digest;
+  return digests.getOrInsertComputed(factory, () => codeDigest(files, functions));
 }
 
 function fileAt(path: string): string[] {

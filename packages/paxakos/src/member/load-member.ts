@@ -2,8 +2,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
-import { thrownText } from '@paxakos/core/internal';
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
+import { firstLineOf } from './first-line.ts';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 import { currentProcessContext, moduleLoads } from './process-context.ts';
 
@@ -36,7 +36,7 @@ export async function loadMember(option: MemberOption<object>): Promise<LoadedMe
     limit = new TimeLimit(realTimers, loadMsMax, () => fail(refusal('has not loaded within 60 s', ownModule)));
     import(/* webpackIgnore: true */ /* @vite-ignore */ fresh).then(done, (cause: unknown) => {
       failures.set(url, failed + 1);
-      fail(Object.assign(refusal(`cannot be loaded (${reasonOf(cause)})`, remedyFor(cause)), { cause }));
+      fail(Object.assign(refusal(`cannot be loaded (${firstLineOf(cause)})`, remedyFor(cause)), { cause }));
     });
   }).finally(() => limit?.cancel());
   moduleLoads.set(url, load);
@@ -62,9 +62,6 @@ function fileOf(option: unknown): string {
 }
 
 const existing = (path: string): string | undefined => (existsSync(path) ? realpathSync(path) : undefined);
-
-const reasonOf = (error: unknown): string =>
-  (error instanceof Error ? error.message : thrownText(error)).split('\n')[0] ?? '';
 
 function remedyFor(error: unknown): string {
   const { code } = Object(error) as NodeJS.ErrnoException;

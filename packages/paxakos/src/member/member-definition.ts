@@ -119,8 +119,7 @@ const knownTypes: WeakMap<object, readonly string[] | undefined> = new WeakMap()
 /** Returns the types of entries that the state of a definition handles; `undefined` if it does not list them. */
 export function entryTypesOf(factory: MemberParts['state']): readonly string[] | undefined {
   if (factory === undefined) return [];
-  if (!knownTypes.has(factory)) knownTypes.set(factory, listedBy(factory.create()));
-  return knownTypes.get(factory);
+  return knownTypes.getOrInsertComputed(factory, () => listedBy(factory.create()));
 }
 
 export function listedBy(state: AnyState): readonly string[] | undefined {

@@ -7,6 +7,7 @@ import {
   refusalOfDate,
   UnrecoverableError,
 } from '@paxakos/coordination/internal/jobs';
+import { abortable } from '@paxakos/core/internal';
 import { endWithin, whenAborted } from '@paxakos/core/plugin-kit';
 import { briefEnd } from '../record/error-quota.ts';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
@@ -14,7 +15,7 @@ import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
 import { JobCall } from '../runs/job-call.ts';
 import { withSignal } from '../runs/run-signal.ts';
-import { abortable, type Semaphore } from '../runs/waiting.ts';
+import type { Semaphore } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
 import type { HandlerTimeSlicer } from './handler-time-slicer.ts';

@@ -1,5 +1,5 @@
 import type { ClusterMap, ClusterTime, SignalOptions } from '@paxakos/coordination';
-import { abortable } from '../runs/waiting.ts';
+import { abortable } from '@paxakos/core/internal';
 import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { positionOf } from './queued-job.ts';
 import { unlessChanged } from './run-hold.ts';

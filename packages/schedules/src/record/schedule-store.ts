@@ -60,9 +60,7 @@ export class ScheduleStore {
 
   /** Returns the one `ScheduleStore` of a member or a client, and creates it on first use. */
   static of(data: RecipeData): ScheduleStore {
-    const store = ScheduleStore.#stores.get(data) ?? new ScheduleStore(data);
-    ScheduleStore.#stores.set(data, store);
-    return store;
+    return ScheduleStore.#stores.getOrInsertComputed(data, () => new ScheduleStore(data));
   }
 
   private constructor(data: RecipeData) {

@@ -20,9 +20,7 @@ export class JobWorkers {
   readonly #polls = new Map<string, Polls>();
 
   static of({ clock, data }: RecipeContext): JobWorkers {
-    const workers = JobWorkers.#all.get(data) ?? new JobWorkers(clock);
-    JobWorkers.#all.set(data, workers);
-    return workers;
+    return JobWorkers.#all.getOrInsertComputed(data, () => new JobWorkers(clock));
   }
 
   private constructor(clock: Clock) {

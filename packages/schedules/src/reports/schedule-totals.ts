@@ -131,9 +131,7 @@ export class ScheduleTotals {
   #totals: Totals | undefined;
 
   static of(context: MemberContext): ScheduleTotals {
-    const totals = ScheduleTotals.#all.get(context.data) ?? new ScheduleTotals(context);
-    ScheduleTotals.#all.set(context.data, totals);
-    return totals;
+    return ScheduleTotals.#all.getOrInsertComputed(context.data, () => new ScheduleTotals(context));
   }
 
   private constructor(context: MemberContext) {

@@ -1,6 +1,7 @@
 import { MapFullError } from '@paxakos/coordination';
 import type { Lock } from '@paxakos/coordination/internal';
 import { InvalidError, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
+import { abortable } from '@paxakos/core/internal';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { dated, isOver, withStoredDate } from '../record/date-transitions.ts';
 import { claimed } from '../record/run-transitions.ts';
@@ -23,7 +24,6 @@ import type { JobCall } from './job-call.ts';
 import { LineJoiner, rankOf } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
-import { abortable } from './waiting.ts';
 import { WorkLoop, type WorkParts } from './work-loop.ts';
 
 /** The parts of a member or a client that its schedules use. */

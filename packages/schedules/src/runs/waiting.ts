@@ -1,10 +1,5 @@
 import { AbortedError, type Clock } from '@paxakos/core/contracts';
-import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
-
-/** Settles as `work` does, or rejects with an `AbortedError` when `signal` is aborted. */
-export function abortable<Result>(work: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
-  return unlessAborted(work, signal, (reason) => new AbortedError('none', reason));
-}
+import { whenAborted } from '@paxakos/core/plugin-kit';
 
 /** Lets one loop sleep until something happens. */
 export class Alarm {

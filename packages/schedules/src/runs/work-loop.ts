@@ -1,12 +1,13 @@
 import type { TakeLockOptions } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
+import { abortable } from '@paxakos/core/internal';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { TimeReport } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
 import type { CallParts, JobCall } from './job-call.ts';
 import type { RunPolicy } from './run-arguments.ts';
-import { Alarm, abortable } from './waiting.ts';
+import { Alarm } from './waiting.ts';
 
 export interface WorkParts extends CallParts {
   /** Aborted when the process begins to stop. */

@@ -93,8 +93,7 @@ export class CronTimetable implements Timetable {
   }
 
   after(time: number): number {
-    const tick = this.#known.get(time) ?? this.#next(time);
-    this.#known.set(time, tick);
+    const tick = this.#known.getOrInsertComputed(time, () => this.#next(time));
     if (this.#known.size > this.#knownMax) this.#known.delete(this.#known.keys().next().value as number);
     return tick;
   }

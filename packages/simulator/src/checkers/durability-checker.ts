@@ -122,15 +122,11 @@ export class DurabilityChecker implements Checker {
   }
 
   #writesOf(life: Life): Writes {
-    const writes = this.#writes.get(life) ?? { pending: 0, covered: 0 };
-    this.#writes.set(life, writes);
-    return writes;
+    return this.#writes.getOrInsertComputed(life, () => ({ pending: 0, covered: 0 }));
   }
 
   #foundBy(life: Life): StorageContents {
-    const held = this.#found.get(life) ?? new StorageContents();
-    this.#found.set(life, held);
-    return held;
+    return this.#found.getOrInsertComputed(life, () => new StorageContents());
   }
 
   /** Returns everything that the storage of this life has reported as durable under the node's current incarnation. */
@@ -138,9 +134,7 @@ export class DurabilityChecker implements Checker {
     const incarnation = this.#log.incarnationOf(life);
     if (incarnation === undefined) return undefined;
     this.#incarnations.set(life.disk, incarnation);
-    const held = this.#expected.get(life.disk) ?? new StorageContents();
-    this.#expected.set(life.disk, held);
-    return held;
+    return this.#expected.getOrInsertComputed(life.disk, () => new StorageContents());
   }
 
   #opened(life: Life): void {

@@ -28,9 +28,7 @@ export class IntegrityChecker implements Checker {
     }
     if (observation.type === 'offered' && !this.#appended.has(observation.entry.id)) {
       const { entry } = observation;
-      const forms = this.#offered.get(entry.id);
-      if (forms === undefined) this.#offered.set(entry.id, [entry]);
-      else forms.push(entry);
+      this.#offered.getOrInsert(entry.id, []).push(entry);
     }
     const { model } = this.#log;
     if (model === undefined) return;

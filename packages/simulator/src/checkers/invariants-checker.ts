@@ -47,8 +47,7 @@ export class InvariantsChecker implements Checker {
     if (observation.type === 'intruded') this.#isIntruded = true;
     else if (observation.type === 'formatsDiffer') this.#hasOtherFormat = true;
     else if (observation.type === 'conflicting') {
-      const codes = this.#conflicts.get(observation.node) ?? new Set();
-      this.#conflicts.set(observation.node, codes);
+      const codes = this.#conflicts.getOrInsertComputed(observation.node, () => new Set());
       for (const code of observation.codes) codes.add(code);
     } else if (observation.type === 'harmed') this.#harms(observation.life).add(observation.by);
     else if (observation.type === 'refused') {
@@ -59,9 +58,7 @@ export class InvariantsChecker implements Checker {
   }
 
   #harms(life: Life): Set<Harm> {
-    const harms = this.#harmed.get(life) ?? new Set();
-    this.#harmed.set(life, harms);
-    return harms;
+    return this.#harmed.getOrInsertComputed(life, () => new Set());
   }
 
   #event(life: Life, event: PaxakosEvent): void {

@@ -160,9 +160,7 @@ export class LinearizabilityChecker implements Checker {
       for (const call of this.#calls.values()) {
         const object = call.isVoid ? undefined : model.objectOf(call.entry);
         if (object === undefined) continue;
-        const calls = objects.get(object);
-        if (calls === undefined) objects.set(object, [call]);
-        else calls.push(call);
+        objects.getOrInsert(object, []).push(call);
       }
       for (const [object, calls] of objects) {
         const verdict = isLinearizable(model, calls);

@@ -41,9 +41,7 @@ export class MandateChecker implements Checker {
 
   #cover(number: CoordNum, incarnation: IncarnationId, from: RoundNum, through: RoundNum): void {
     const name = nameOf(number);
-    const coverages = this.#promises.get(name) ?? [];
-    coverages.push({ incarnation, from, through });
-    this.#promises.set(name, coverages);
+    this.#promises.getOrInsert(name, []).push({ incarnation, from, through });
   }
 
   #sent(life: Life, message: Message): void {

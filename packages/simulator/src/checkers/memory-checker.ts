@@ -88,12 +88,12 @@ export class MemoryChecker implements Checker {
   }
 
   #heldBy(life: Life): Held {
-    let held = this.#held.get(life);
-    if (held === undefined) {
-      held = { writes: 0, proposals: new HeldEntries(), unapplied: new HeldEntries(), isOutdated: false };
-      this.#held.set(life, held);
-    }
-    return held;
+    return this.#held.getOrInsertComputed(life, () => ({
+      writes: 0,
+      proposals: new HeldEntries(),
+      unapplied: new HeldEntries(),
+      isOutdated: false,
+    }));
   }
 
   #written(life: Life, records: readonly DurableRecord[]): void {

@@ -43,8 +43,7 @@ export class ParticipationChecker implements Checker {
   }
 
   #own({ node }: Life, incarnation: IncarnationId): void {
-    const owner = this.#owners.get(incarnation) ?? node;
-    this.#owners.set(incarnation, owner);
+    const owner = this.#owners.getOrInsert(incarnation, node);
     if (owner !== node) this.#reportViolation(`${node} votes as ${incarnation}, the incarnation of ${owner} (P10)`);
   }
 }

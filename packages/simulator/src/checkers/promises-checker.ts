@@ -64,9 +64,7 @@ export class PromisesChecker implements Checker {
   #keep(life: Life, number: CoordNum): void {
     const memory = this.#memoryOf(life);
     if (memory === undefined) return;
-    const durable = this.#durable.get(memory) ?? new Set();
-    this.#durable.set(memory, durable);
-    durable.add(nameOf(number));
+    this.#durable.getOrInsertComputed(memory, () => new Set()).add(nameOf(number));
   }
 
   /** Remembers a coordination number that was found when the storage was opened. */

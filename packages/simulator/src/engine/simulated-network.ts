@@ -173,8 +173,7 @@ export class SimulatedNetwork {
     const bytesPerMs = this.#bandwidthOf(way);
     if (bytesPerMs === Number.POSITIVE_INFINITY) return 0;
     const { onCongestion, scheduler } = this.#parts;
-    const link = this.#links.get(way) ?? new SimulatedLink();
-    this.#links.set(way, link);
+    const link = this.#links.getOrInsertComputed(way, () => new SimulatedLink());
     const mustWait = link.waitingBytes(scheduler.now) > 0;
     const takesMs = link.take(scheduler.now, length, bytesPerMs);
     if (takesMs === undefined) onCongestion(life, 'dropped');

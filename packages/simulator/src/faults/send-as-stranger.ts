@@ -17,11 +17,8 @@ const listensMs = 500;
 const askersOf = new WeakMap<World, Map<NodeId, Set<NodeId>>>();
 
 function askersIn(world: World, stranger: NodeId): Set<NodeId> {
-  const byStranger = askersOf.get(world) ?? new Map<NodeId, Set<NodeId>>();
-  askersOf.set(world, byStranger);
-  const askers = byStranger.get(stranger) ?? new Set();
-  byStranger.set(stranger, askers);
-  return askers;
+  const byStranger = askersOf.getOrInsertComputed(world, () => new Map<NodeId, Set<NodeId>>());
+  return byStranger.getOrInsertComputed(stranger, () => new Set());
 }
 
 /** The identity that a stranger claims. */

@@ -17,8 +17,7 @@ export class TemporaryOverrides {
   /** Adds an override for `name`, and returns a function that removes it. `apply` receives the value in effect, or `undefined`. */
   add<T>(name: string, value: T, apply: (value: T | undefined) => void): () => void {
     const override = { value };
-    const overrides = this.#overrides.get(name) ?? [];
-    this.#overrides.set(name, overrides);
+    const overrides = this.#overrides.getOrInsert(name, []);
     overrides.push(override);
     apply(value);
     return () => {

@@ -115,18 +115,9 @@ export class InferredLog {
 
   /** Returns the proposal in a round under a coordination number. If no such proposal is known yet, adds one with this entry. */
   proposal(round: RoundNum, number: CoordNum, entry: Entry): TrackedProposal {
-    let proposals = this.proposals.get(round);
-    if (proposals === undefined) {
-      proposals = new Map();
-      this.proposals.set(round, proposals);
-    }
+    const proposals = this.proposals.getOrInsertComputed(round, () => new Map());
     const name = nameOf(number);
-    let proposal = proposals.get(name);
-    if (proposal === undefined) {
-      proposal = { number, entry, voters: new Set() };
-      proposals.set(name, proposal);
-    }
-    return proposal;
+    return proposals.getOrInsertComputed(name, () => ({ number, entry, voters: new Set() }));
   }
 
   #accepted(life: Life, { round, number, entry }: Proposal): void {
@@ -157,7 +148,7 @@ export class InferredLog {
   }
 
   #learn(round: RoundNum, entry: Entry): void {
-    if (!this.committed.has(round)) this.committed.set(round, entry);
+    this.committed.getOrInsert(round, entry);
   }
 
   #advance(): void {

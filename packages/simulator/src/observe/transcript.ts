@@ -129,7 +129,7 @@ function detailsOf(value: object): string {
 }
 
 function detailOf(detail: unknown): string {
-  if (detail instanceof Error) return String(detail);
+  if (Error.isError(detail)) return String(detail);
   if (typeof detail === 'object' && detail !== null && 'counter' in detail) return describeNumber(detail as never);
   return typeof detail === 'string' ? detail : (JSON.stringify(detail) ?? 'nothing');
 }

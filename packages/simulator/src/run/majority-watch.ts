@@ -53,7 +53,7 @@ export class MajorityWatch {
     const { number } = observation.message;
     if (!this.#majority.some(({ id }) => id === observation.life.node || id === number.node)) return;
     const name = describeNumber(number);
-    if (!this.#elections.has(name)) this.#elections.set(name, this.#elapsedMs);
+    this.#elections.getOrInsert(name, this.#elapsedMs);
   }
 
   appended(host: Host): void {

@@ -1,5 +1,5 @@
 import { isPaxakosError } from '@paxakos/core';
-import { reasonOf } from '../../reason-of.ts';
+import { reasonOf } from '@paxakos/core/internal';
 import type { CalculatorOperation, Outcome } from '../calculator/calculator-operation.ts';
 
 /** The answer to one operation, as sent in JSON. */

@@ -69,7 +69,7 @@ function eventText(type: string, event: object): string {
 
 /** Adds the name and the message of an error, which `JSON.stringify` leaves out. */
 function plainErrors(_key: string, value: unknown): unknown {
-  if (!(value instanceof Error)) return value;
+  if (!Error.isError(value)) return value;
   const { name, message } = value;
   return 'code' in value ? { name, code: value.code, message } : { name, message };
 }

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { reasonOf } from '@paxakos/core/internal';
 import { type Line, lineBytesMax, linesOf } from '../../lines-of.ts';
-import { reasonOf } from '../../reason-of.ts';
 import { stateText } from '../calculator/state-text.ts';
 import { type Answer, invalidAnswer, statusCodeOf } from './answer.ts';
 import { appendLine, appendOperations } from './append-operations.ts';

@@ -1,5 +1,5 @@
 import type { ClusterId, Member, NodeId, Participation, Status } from '@paxakos/core';
-import { reasonOf } from '../../reason-of.ts';
+import { reasonOf } from '@paxakos/core/internal';
 import type { DemoNode } from './demo-node.ts';
 
 /** The response to `GET /status`. */

@@ -1,7 +1,7 @@
 import { isPaxakosError } from '@paxakos/core';
+import { reasonOf } from '@paxakos/core/internal';
 import { escapeText } from '@paxakos/settings';
 import { UsageError } from '../../command-error.ts';
-import { reasonOf } from '../../reason-of.ts';
 import type { BusSetting } from '../bus-setting.ts';
 import { type DemoNodeOptions, startDemoNode } from './demo-node.ts';
 import { NodeServer } from './node-server.ts';

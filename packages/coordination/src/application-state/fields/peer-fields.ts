@@ -90,8 +90,7 @@ export class PeerFields {
     const admitting = this.#asking.then(async () => {
       const question = isKnown() ? undefined : this.#questionOf(version, given);
       if (question === undefined) return;
-      const fields = this.#known.get(key) ?? new FieldTree();
-      this.#known.set(key, fields);
+      const fields = this.#known.getOrInsertComputed(key, () => new FieldTree());
       const answers = await this.#ask(question);
       for (const member of this.#questions.peers) {
         const former = this.#older.get(member) ?? new Map<unknown, readonly string[]>();

@@ -132,8 +132,12 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
   #track(table: MapTable, { feedId, isLinearizable, slots }: TrackedRequest): Tracking {
     const send = this.#feeds.get(feedId);
     if (send === undefined || (isLinearizable && !this.isIsolated)) return 'none';
-    const reader = this.#readers.get(feedId) ?? { feedId, send, isTracked: new Uint8Array(slotCount), due: [] };
-    this.#readers.set(feedId, reader);
+    const reader = this.#readers.getOrInsertComputed(feedId, () => ({
+      feedId,
+      send,
+      isTracked: new Uint8Array(slotCount),
+      due: [],
+    }));
     table.observer = this;
     for (const slot of slots) reader.isTracked[slot] = 1;
     // The replica may answer later linearizable reads from its cache only if this read was linearizable too. After a restart, a stale read can miss

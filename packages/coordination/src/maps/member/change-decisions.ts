@@ -47,8 +47,7 @@ export class ChangeDecisions {
     const now = this.#clock.now();
     let first = now;
     for (const key of lateKeysOf(early)) {
-      const since = slow.get(key) ?? now;
-      slow.set(key, since);
+      const since = slow.getOrInsert(key, now);
       first = Math.min(first, since);
     }
     for (const oldest of slow.keys()) if (slow.size > keysMax) slow.delete(oldest);

@@ -96,7 +96,7 @@ export class KeySlots {
 
   #add(slot: Slot): Slot {
     if (slot.range !== undefined) this.#ranges.set(idOfRange(slot.range), slot);
-    else this.#maps.set(slot.map, (this.#maps.get(slot.map) ?? new Map()).set(slot.key, slot));
+    else this.#maps.getOrInsertComputed(slot.map, () => new Map()).set(slot.key, slot);
     this.#count += 1;
     this.#bytes += bytesIn(slot);
     return slot;

@@ -157,7 +157,7 @@ function isUnmoved(before: Attempt, after: Attempt, changed: readonly Match[]): 
 function droppedOf(matches: readonly Match[], stored: unknown, output: unknown): readonly Match[] {
   const keys = new Map<unknown, Set<string>>();
   for (const { holder, key } of missingFields(stored, output))
-    keys.set(holder, (keys.get(holder) ?? new Set()).add(key));
+    keys.getOrInsertComputed(holder, () => new Set()).add(key);
   return matches.filter(({ field, holder }) => keys.get(holder)?.has(field.key));
 }
 

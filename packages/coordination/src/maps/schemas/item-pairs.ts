@@ -52,9 +52,7 @@ function positionsBy<Key>(
   const found = new Map<Key, number[]>();
   for (const position of positions)
     for (const key of keysOf(position)) {
-      const others = found.get(key);
-      if (others === undefined) found.set(key, [position]);
-      else others.push(position);
+      found.getOrInsert(key, []).push(position);
     }
   return found;
 }

@@ -37,9 +37,7 @@ function defaultsIn(output: unknown, stored: unknown): Defaults {
   const defaults = new Map<string, MissingField[]>();
   for (const field of missingFields(output, stored)) {
     const path = textOf(field.path);
-    const fields = defaults.get(path);
-    if (fields === undefined) defaults.set(path, [field]);
-    else fields.push(field);
+    defaults.getOrInsert(path, []).push(field);
   }
   return defaults;
 }

@@ -27,9 +27,7 @@ const gates = new WeakMap<object, RestoreGate>();
 
 /** Returns the gate of a node. The first call must happen during an `install`. */
 export function restoreGateOf(host: InternalHost): RestoreGate {
-  const gate = gates.get(host.node.members) ?? new RestoreGate(host);
-  gates.set(host.node.members, gate);
-  return gate;
+  return gates.getOrInsertComputed(host.node.members, () => new RestoreGate(host));
 }
 
 /**

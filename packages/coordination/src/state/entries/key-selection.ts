@@ -46,8 +46,12 @@ export class SelectionIndex<Item> {
 
   /** Adds an item. Returns a function that removes it. */
   add({ map, key, isPrefix }: KeySelection, item: Item): () => void {
-    const index = this.#maps.get(map) ?? { byKey: new Map(), byPrefix: new Map(), lengths: new Map(), used: 0 };
-    this.#maps.set(map, index);
+    const index = this.#maps.getOrInsertComputed(map, () => ({
+      byKey: new Map(),
+      byPrefix: new Map(),
+      lengths: new Map(),
+      used: 0,
+    }));
     const sets: Map<string, Set<Item>> = isPrefix ? index.byPrefix : index.byKey;
     const items = sets.get(key) ?? new Set();
     const count = (step: number): void => {

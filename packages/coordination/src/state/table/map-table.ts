@@ -563,12 +563,7 @@ export class MapTable {
 
   /** Creates the map if it does not exist. The caller must then add a key. */
   #itemsOf(map: string): MapItems {
-    let items = this.#maps.get(map);
-    if (items === undefined) {
-      items = new MapItems(map, this.lifetimes);
-      this.#maps.set(map, items);
-    }
-    return items;
+    return this.#maps.getOrInsertComputed(map, () => new MapItems(map, this.lifetimes));
   }
 }
 

@@ -86,7 +86,7 @@ export class TransactionQueue {
     const keys = [...new Set(all)].slice(0, placeKeysMax);
     this.#unindex(place);
     this.#places.set(place, keys);
-    for (const key of keys) this.#byKey.set(key, (this.#byKey.get(key) ?? new Set()).add(place));
+    for (const key of keys) this.#byKey.getOrInsertComputed(key, () => new Set()).add(place);
     this.#last = Math.max(this.#last, place);
     if (this.#places.size > placesMax) this.#remove(this.#places.keys().next().value as number);
     return place;

@@ -23,9 +23,9 @@ export class TransferBarriers {
   add(peer: NodeId, callback: () => void): void {
     const serials = this.#serialsOf(peer);
     if (serials.length === 0) return callback();
-    const barriers = this.#barriers.get(peer) ?? new Fifo<Barrier>();
-    this.#barriers.set(peer, barriers);
-    barriers.push({ serial: Math.max(...serials), callback });
+    this.#barriers
+      .getOrInsertComputed(peer, () => new Fifo<Barrier>())
+      .push({ serial: Math.max(...serials), callback });
   }
 
   /** Calls the callbacks that are due. Call it after a message has been delivered or lost. */

@@ -1,4 +1,5 @@
 import { type AppendEffect, DisorientedError, escapeText, type RoundNum, showText } from '../../contracts/index.ts';
+import { isError } from '../../contracts/is-error.ts';
 import { thrownText } from '../../internal/index.ts';
 
 export const faultRemedy =
@@ -31,7 +32,7 @@ export class HandlerFault {
 function textOf(thrown: unknown): string {
   try {
     const frames = String(Object(thrown).stack).match(/(?<=\n {4})at .+/g) ?? [];
-    const text = thrown instanceof Error ? String(thrown) : thrownText(thrown);
+    const text = isError(thrown) ? String(thrown) : thrownText(thrown);
     return escapeText(text, textMax) + escapeText(['', ...frames.slice(0, 5)].join(', '), stackMax);
   } catch {
     return 'a value without a text was thrown';

@@ -86,8 +86,8 @@ export class MemberWaits {
   ): Promise<void> {
     if (isMet()) return;
     if (this.#refusalOf !== undefined) throw this.#refusalOf(effect);
-    const waiter: Waiter = { effect, isMet, resolve: () => {}, reject: () => {} };
-    const met = new Promise<void>((resolve, reject) => Object.assign(waiter, { resolve, reject }));
+    const { promise: met, resolve, reject } = Promise.withResolvers<void>();
+    const waiter: Waiter = { effect, isMet, resolve, reject };
     this.#waiters.add(waiter);
     this.refresh();
     // A wait with a signal ends one microtask later. So each wait gets one, and calls resume in the order in which they began to wait.

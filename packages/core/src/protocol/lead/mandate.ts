@@ -113,8 +113,7 @@ export class Mandate {
       this.#reported.add(round);
       // This round is already proposed or committed, so a later report cannot change its entry.
       if (this.taken.has(round)) continue;
-      const reports = this.#reports.get(round) ?? new Map<IncarnationId, Proposal>();
-      this.#reports.set(round, reports);
+      const reports = this.#reports.getOrInsertComputed(round, () => new Map<IncarnationId, Proposal>());
       // A coordination number is used for only one entry per round (rule P4), so one copy in memory is enough.
       const known = [...reports.values()].find((other) => sameCoordNum(other.number, number));
       reports.set(voter, known ?? proposal);

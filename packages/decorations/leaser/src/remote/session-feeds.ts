@@ -52,8 +52,8 @@ export class SessionFeeds {
 
   /** Calls `listener` when the session changes, so that a waiting request can be tried again. Returns a function that removes the listener. */
   onChange(session: string, listener: () => void): () => void {
-    const listeners = this.#listeners.get(session) ?? new Set();
-    this.#listeners.set(session, listeners.add(listener));
+    const listeners = this.#listeners.getOrInsertComputed(session, () => new Set());
+    listeners.add(listener);
     return () => {
       if (listeners.delete(listener) && listeners.size === 0) this.#listeners.delete(session);
     };

@@ -1,4 +1,5 @@
 import type { CommunicatorTrouble } from '@paxakos/core/contracts';
+import { isError } from '@paxakos/core/internal';
 import type { LeaseLostReason } from '@paxakos/errors';
 
 /** The way in which a lease ends. */
@@ -92,7 +93,7 @@ export function lossTrouble(
   leases: readonly Named[],
   { why, remedy, isPassing, cause }: LeaseEnd,
 ): CommunicatorTrouble {
-  const detail = cause instanceof Error ? ` (${cause.message})` : '';
+  const detail = isError(cause) ? ` (${cause.message})` : '';
   const isRetaken = isPassing === true && leases.every(({ caller }) => caller?.purpose !== undefined);
   return {
     type: 'lost',

@@ -2,6 +2,7 @@ import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { pause, realTimers, whenAborted } from '@paxakos/core/plugin-kit';
 import { hasAddressRoom } from '@paxakos/storage-fs/internal';
+import { firstLineOf } from '../../member/first-line.ts';
 import { loadMsMax } from '../../member/load-member.ts';
 import { currentProcessContext } from '../../member/process-context.ts';
 import { ownFile } from '../../packages/own-file.ts';
@@ -131,7 +132,7 @@ async function watchLoad(
 function threadEnded(cause: Error): PaxakosError {
   const isFull = codeOf(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
   const remedy = isFull ? 'raise --max-old-space-size, and restart this process' : 'restart this process';
-  const message = `the worker thread that runs paxakos has exited (${reasonOf(cause)}): ${remedy}`;
+  const message = `the worker thread that runs paxakos has exited (${firstLineOf(cause)}): ${remedy}`;
   return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
 }
 
@@ -160,17 +161,14 @@ function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
 
 function notLoaded(error: unknown, hasModule = false): string {
-  if (codeOf(error) === 'UNLIKE_PROCESS') return reasonOf(error);
-  const problem = `its thread cannot be loaded (${reasonOf(error)})`;
+  if (codeOf(error) === 'UNLIKE_PROCESS') return firstLineOf(error);
+  const problem = `its thread cannot be loaded (${firstLineOf(error)})`;
   if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
   if (['ERR_WORKER_INIT_FAILED', 'EAGAIN'].includes(codeOf(error)) || isOfShortage(error))
     return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
   if (hasModule && codeOf(error) === 'ERR_WORKER_UNSUPPORTED_OPERATION')
-    return `the thread cannot load the member module (${reasonOf(error)}). Move that call into the program`;
+    return `the thread cannot load the member module (${firstLineOf(error)}). Move that call into the program`;
   if (hasModule)
-    return `the thread cannot load the member module (${reasonOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
+    return `the thread cannot load the member module (${firstLineOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
   return `${problem}. Keep paxakos out of the bundle, or install it next to the bundle`;
 }
-
-const reasonOf = (error: unknown): string =>
-  String((error as Error | undefined)?.message ?? error).split('\n')[0] ?? '';

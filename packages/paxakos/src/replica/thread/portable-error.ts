@@ -10,7 +10,7 @@ import {
   StorageError,
   TransportError,
 } from '@paxakos/core';
-import { thrownText } from '@paxakos/core/internal';
+import { isError, thrownText } from '@paxakos/core/internal';
 import { StateEditedError } from '@paxakos/errors';
 
 export interface PortableError {
@@ -25,7 +25,7 @@ export interface PortableError {
 const causesMax = 4;
 
 export function portableOf(thrown: unknown, depth = 0): PortableError {
-  const error = thrown instanceof Error ? thrown : new Error(thrownText(thrown));
+  const error = isError(thrown) ? thrown : new Error(thrownText(thrown));
   const { name, message, stack, cause } = error;
   const plain = Object.entries(error).filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value));
   return {

@@ -11,13 +11,13 @@ const words = (text: string): readonly string[] => text.split(/\s+/);
  * The Node.js flags that are passed on to the member's thread: those that affect connections, imports or the available APIs. By itself, the
  * thread inherits only the flags of V8.
  */
-const flagsWithValue =
-  words(`tls-keylog max-http-header-size conditions experimental-default-type localstorage-file disable-warning
-  experimental-package-map`);
+const flagsWithValue = words(
+  `tls-keylog max-http-header-size conditions localstorage-file disable-warning experimental-package-map`,
+);
 const switches =
   words(`use-system-ca use-env-proxy preserve-symlinks global-search-paths addons warnings deprecation strip-types
-  transform-types detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
-  eventsource fetch global-navigator global-webcrypto global-customevent enable-source-maps import-text strip-private-modules stream-iter
+  detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
+  eventsource global-navigator enable-source-maps import-text strip-private-modules stream-iter
   ffi vfs quic dtls bench web-worker async-context-frame`);
 
 /** Returns the flags for the thread. Throws `UNLIKE_PROCESS` if they may differ from those of the process. */
@@ -43,8 +43,7 @@ export function connectionDefaults(): object {
   const { DEFAULT_MIN_VERSION, DEFAULT_MAX_VERSION, DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE } = tls;
   return {
     tls: { DEFAULT_MIN_VERSION, DEFAULT_MAX_VERSION, DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE },
-    authorities:
-      'setDefaultCACertificates' in tls ? (tls as { getCACertificates?(): string[] }).getCACertificates?.() : undefined,
+    authorities: 'setDefaultCACertificates' in tls ? tls.getCACertificates() : undefined,
     order: dns.getDefaultResultOrder?.(),
     hasFamilies: net.getDefaultAutoSelectFamily?.(),
     familyMs: net.getDefaultAutoSelectFamilyAttemptTimeout?.(),
