@@ -19,8 +19,8 @@ export type ScheduledJob = (run: ScheduledRun) => unknown;
 /** The options of `run`. All processes should pass the same ones. */
 export interface ScheduleOptions {
   /**
-   * The time zone of the expression, such as `'Europe/Berlin'`.
-   * @defaultValue `'UTC'`, and not the zone of the machine
+   * The time zone of the expression: `'UTC'`, an offset such as `'+05:30'`, or a name such as `'Europe/Berlin'`.
+   * @defaultValue `'UTC'`, and not the zone of the machine or of the variable `TZ`
    */
   readonly timeZone?: string;
   /**

@@ -114,6 +114,20 @@ test('timetable: an expression may begin with its zone', (t) => {
   t.throws(() => timetableOf('TZ=Mars/Olympus @daily'), { message: /IANA/ });
 });
 
+test('timetable: a new schedule takes only UTC, an offset, or a name with a slash', (t) => {
+  for (const zone of ['UTC', 'utc', '+05:30', '-0800', 'Europe/London', 'europe/london', 'US/Eastern', 'Etc/GMT+5'])
+    t.is(refusalOf(timetableOf('0 3 * * *', zone)), undefined, zone);
+  for (const zone of ['BST', 'EST', 'IST', 'CET', 'GMT', 'EST5EDT', 'Japan'])
+    for (const timetable of [timetableOf('0 3 * * *', zone), timetableOf(`TZ=${zone} 0 3 * * *`)])
+      t.like(refusalOf(timetable), { code: 'PAXAKOS_INVALID', option: 'run: the time zone' }, zone);
+});
+
+test('timetable: a stored abbreviation keeps its ticks', (t) => {
+  const july = Date.parse('2027-07-01');
+  const hourOf = (zone: string): number => new Date(timetableOf('0 12 * * *', zone).after(july)).getUTCHours();
+  t.deepEqual(['BST', 'EST', 'PST', 'CET', '\u221205:00', 'US/Pacific-New'].map(hourOf), [6, 17, 19, 10, 17, 19]);
+});
+
 function doubtOf(expression: unknown): string | undefined {
   const timetable = timetableOf(expression);
   return refusalOf(timetable)?.message ?? ambiguityOf(timetable);

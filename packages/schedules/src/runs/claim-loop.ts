@@ -178,11 +178,12 @@ export class ClaimLoop extends WorkLoop {
     return this.#isOtherKind(record) || (this.hasDate && (this.isNew || isOver(record, hasTrigger)));
   }
 
-  /** Throws the refusal of the schedule's expression, unless the record already has that expression. In a deployment, it may be the `rival`. */
+  /** Throws the refusal of the schedule's timetable, unless the record already has that timetable. In a deployment, it may be the `rival`. */
   #checkExpression(record: ScheduleRecord | undefined): void {
     const { refusal, timetable } = this.#schedule;
     if (refusal === undefined || !this.isNew) return;
-    if (![record, record?.rival].some((stored) => stored?.expression === timetable.expression)) throw refusal;
+    if (![record, record?.rival].some((stored) => stored !== undefined && hasTimetable(stored, timetable)))
+      throw refusal;
   }
 
   #isOtherKind(record: ScheduleRecord | undefined): boolean {

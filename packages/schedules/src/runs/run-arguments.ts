@@ -35,7 +35,7 @@ export interface Task extends RunPolicy {
 /** The arguments of `run`, with all defaults filled in. */
 export interface Schedule extends Task, Required<Pick<ScheduleOptions, 'missed' | 'missedMax' | 'lateMs' | 'overlap'>> {
   readonly timetable: Timetable;
-  /** Defined if the expression is valid, but a mistake. Only a schedule that is already stored with that expression may run. */
+  /** Defined if the timetable is valid, but a mistake. Only a schedule that is already stored with that timetable may run. */
   readonly refusal: Error | undefined;
 }
 

@@ -1,9 +1,10 @@
 // Helps with expressions that were written for another scheduler. Nothing here changes the meaning of an expression.
 
 import { refusalOfInterval } from '@paxakos/coordination/internal/jobs';
-import { InvalidError } from '@paxakos/core/contracts';
+import { InvalidError, showText } from '@paxakos/core/contracts';
 import type { Timetable } from '../ticks.ts';
 import { CronTimetable } from './cron-timetable.ts';
+import { zoneIdOf } from './zone-offset.ts';
 
 const days = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
 const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC'];
@@ -37,9 +38,22 @@ function fromAws(fields: readonly string[]): string | undefined {
   return year === '*' ? five : `0 ${five} ${year}`;
 }
 
-/** Returns the refusal of a valid expression that is certainly meant otherwise: one of AWS, or a date in Unix seconds in place of an interval. */
-export function refusalOf({ expression }: Timetable): InvalidError | undefined {
+export const zoneRemedy =
+  "pass 'UTC', an offset such as '+05:30', or an IANA name with a slash, such as 'Europe/London'";
+
+/**
+ * Returns the refusal of a valid timetable that is easily meant otherwise: an expression of AWS, a date in Unix seconds in place of an interval, or
+ * an abbreviation in place of a time zone.
+ */
+export function refusalOf({ expression, timeZone }: Timetable): InvalidError | undefined {
   if (typeof expression === 'number') return refusalOfInterval('run: the interval in ms', expression);
+  if (!/^UTC$|^[+-]|\//i.test(timeZone))
+    return new InvalidError(
+      'run: the time zone',
+      timeZone,
+      zoneRemedy,
+      `${showText(timeZone)} reads as ${zoneIdOf(timeZone)}`,
+    );
   const aws = fromAws(expression.split(' '));
   if (aws === undefined) return undefined;
   const problem = `'${expression}' reads as "${new CronTimetable(expression, 'UTC').describe()}". Its first field is the second, but in AWS the minute`;

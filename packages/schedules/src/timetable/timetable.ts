@@ -2,7 +2,8 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { Timetable } from '../ticks.ts';
 import { CronTimetable } from './cron-timetable.ts';
-import { ownSpellingOf } from './dialects.ts';
+import { ownSpellingOf, zoneRemedy } from './dialects.ts';
+import { offsetOf } from './zone-offset.ts';
 
 const intervalMsMin = 10;
 const intervalMsMax = 366 * 24 * 3_600_000;
@@ -37,21 +38,12 @@ export function timetableOf(expression: unknown, timeZone?: unknown): Timetable 
   throw refusal(spelling === undefined ? `${problem}; ${usualRemedy}` : `write it as ${spelling}`);
 }
 
-/**
- * Caches valid time zones, because checking one costs more than the rest of `run`. The cache's limit is enough for all zones,
- * though not for all their spellings.
- */
-const validZones = new Set(['UTC']);
-const validZonesMax = 1_000;
-
 function checkZone(option: string, timeZone: unknown): asserts timeZone is string {
-  if (validZones.has(timeZone as string)) return;
+  if (typeof timeZone !== 'string') throw new InvalidError(option, timeZone, zoneRemedy);
   try {
-    if (typeof timeZone !== 'string') throw new TypeError('no string');
-    new Intl.DateTimeFormat('en', { timeZone });
-    if (validZones.size < validZonesMax) validZones.add(timeZone);
-  } catch {
-    throw new InvalidError(option, timeZone, "pass a name of the IANA database, such as 'Europe/Berlin'");
+    offsetOf(timeZone, 0);
+  } catch (error) {
+    throw Object(error).name === 'RangeError' ? new InvalidError(option, timeZone, zoneRemedy) : error;
   }
 }
 

@@ -211,6 +211,32 @@ for (const kind of kinds) {
     t.deepEqual(cluster.ticks, [720]);
     t.regex(cluster.warnings.join('\n'), /^the schedule "report" .*AWS.*'0 12 \* \* \*'[^\n]*$/);
   });
+
+  test(`${kind}: the time zone BST is refused, but a stored schedule keeps running with it`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [id] = cluster.workers;
+    const expression = '12 * * * *';
+    const withdrawal = new AbortController();
+    const former = cluster.join(id, { expression, timeZone: 'Europe/London', signal: withdrawal.signal });
+    await cluster.list();
+    withdrawal.abort();
+    await cluster.clock.run(former);
+    for (const name of ['report', 'new']) {
+      let refusal = '';
+      cluster.join(id, { name, expression, timeZone: 'BST' }).catch((error) => (refusal = error.message));
+      await cluster.passTo(name === 'new' ? 4 : 2);
+      t.regex(refusal, /"BST".*Asia\/Dhaka.*'Europe\/London'/);
+    }
+    // The previous release has stored the zone.
+    const { map } = pluginMap(cluster.worker('a').maps, reservedNames.schedules.map.name);
+    const [stored] = await cluster.clock.run(map.entries());
+    await cluster.clock.run(map.set(stored?.key as string, { ...(stored?.value as object), timeZone: 'BST' }));
+    cluster.step(710_000);
+    void cluster.join(id, { expression, timeZone: 'BST' });
+    await cluster.passTo(725);
+    t.deepEqual(cluster.ticks, [720]);
+    t.regex(cluster.warnings.join('\n'), /^the schedule "report" keeps running.*Asia\/Dhaka[^\n]*$/);
+  });
 }
 
 test('history: is shorter beside many schedules of other processes', async (t) => {
