@@ -1,5 +1,5 @@
 import { systems } from '../compare/systems.ts';
-import { live } from '../large/print-starts.ts';
+import { live } from '../large/life.ts';
 import { startSyncedRedis } from '../peers/servers.ts';
 import { startRemote } from '../remote.ts';
 import { Scope } from '../scope.ts';

@@ -1,20 +1,12 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { on, once } from 'node:events';
+import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BenchOptions } from '../bench-options.ts';
 import { startSyncedRedis } from '../peers/servers.ts';
 import { megabytes } from '../print-replicas.ts';
 import { Scope } from '../scope.ts';
+import { type Life, live } from './life.ts';
 import type { Store } from './start-process.ts';
-
-export interface Life {
-  readonly child: ChildProcess;
-  /** The time from the start of the process to the end of its first write. */
-  readonly ms: number;
-  /** Its highest resident memory. */
-  readonly bytes: number;
-}
 
 /** The keys and the length of each value, beside Redis, and then at the default limits and at the highest ones. */
 const compared = [300_000, 500] as const;
@@ -26,21 +18,6 @@ const corners = [
 ] as const;
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
-
-/** Starts a process, and resolves when it has written its keys. */
-export async function live(scope: Scope, args: readonly (string | number)[]): Promise<Life> {
-  const startedAt = performance.now();
-  const child = fork(join(scope.build.programs, 'large', 'start-process.js'), args.map(String));
-  scope.own({ [Symbol.asyncDispose]: async () => void child.kill('SIGKILL') });
-  const ended = new AbortController();
-  child.once('exit', (code) => ended.abort(new Error(`the process with the keys has ended with ${code}`)));
-  const messages = on(child, 'message', { signal: ended.signal });
-  await messages.next();
-  const ms = performance.now() - startedAt;
-  const [bytes] = (await messages.next()).value as [number];
-  await messages.return?.();
-  return { child, ms, bytes };
-}
 
 async function end({ child }: Life, isClean: boolean): Promise<void> {
   if (isClean) child.send('stop');

@@ -13,12 +13,16 @@ const surroundings = [
   ['package.json', '{}'],
   ['packages/a/package.json', '{"name":"a","dependencies":{"b":"1"},"devDependencies":{"c":"1"}}'],
   ['packages/a/src/b.ts', "export { a } from './0-a.ts';"],
+  ['bench/src/b.ts', "export { a } from './1-a.ts';"],
 ];
 
 /** Each example is a path and a text. Its index is put before the name of its file. */
 const examples = {
   noImportCycles: {
-    bad: [['packages/a/src/a.ts', "import type { B } from './b.ts';"]],
+    bad: [
+      ['packages/a/src/a.ts', "import type { B } from './b.ts';"],
+      ['bench/src/a.ts', "import type { B } from './b.ts';"],
+    ],
     good: [['packages/a/src/c.ts', "import type { B } from './b.ts';"]],
   },
   noExcessiveLinesPerFile: {
