@@ -4,11 +4,331 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
+catalogs:
+  default:
+    '@arethetypeswrong/core':
+      specifier: 0.18.5
+      version: 0.18.5
+    '@ava/typescript':
+      specifier: 7.0.0
+      version: 7.0.0
+    '@exodus/bytes':
+      specifier: 1.16.0
+      version: 1.16.0
+    '@fastify/cookie':
+      specifier: 11.1.6
+      version: 11.1.6
+    '@fastify/session':
+      specifier: 11.2.2
+      version: 11.2.2
+    '@fontsource-variable/inter':
+      specifier: 6.0.3
+      version: 6.0.3
+    '@keyv/test-suite':
+      specifier: 2.1.2
+      version: 2.1.2
+    '@mermaid-js/tiny':
+      specifier: 12.4.0
+      version: 12.4.0
+    '@microsoft/api-extractor':
+      specifier: 7.61.4
+      version: 7.61.4
+    '@nats-io/kv':
+      specifier: 3.4.0
+      version: 3.4.0
+    '@nats-io/transport-node':
+      specifier: 3.5.0
+      version: 3.5.0
+    '@nestjs/common':
+      specifier: 12.9.0
+      version: 12.9.0
+    '@nestjs/core':
+      specifier: 12.9.0
+      version: 12.9.0
+    '@nestjs/platform-fastify':
+      specifier: 12.7.3
+      version: 12.7.3
+    '@observablehq/plot':
+      specifier: 0.6.19
+      version: 0.6.19
+    '@opentelemetry/api':
+      specifier: 1.10.0
+      version: 1.10.0
+    '@opentelemetry/context-async-hooks':
+      specifier: 3.2.0
+      version: 3.2.0
+    '@opentelemetry/sdk-trace-base':
+      specifier: 2.12.2
+      version: 2.12.2
+    '@sinonjs/fake-timers':
+      specifier: 16.0.1
+      version: 16.0.1
+    '@types/express':
+      specifier: 5.0.6
+      version: 5.0.6
+    '@types/express-session':
+      specifier: 1.19.0
+      version: 1.19.0
+    '@types/node':
+      specifier: 26.6.13
+      version: 26.6.13
+    '@types/proper-lockfile':
+      specifier: 4.1.4
+      version: 4.1.4
+    ava:
+      specifier: 8.6.1
+      version: 8.6.1
+    bullmq:
+      specifier: 6.9.14
+      version: 6.9.14
+    cache-manager:
+      specifier: 8.0.1
+      version: 8.0.1
+    cbor-x:
+      specifier: 1.6.12
+      version: 1.6.12
+    cborg:
+      specifier: 7.0.1
+      version: 7.0.1
+    commander:
+      specifier: 15.1.0
+      version: 15.1.0
+    connect-redis:
+      specifier: 11.0.0
+      version: 11.0.0
+    croner:
+      specifier: 11.2.3
+      version: 11.2.3
+    esbuild:
+      specifier: 0.28.2
+      version: 0.28.2
+    etcd3:
+      specifier: 1.1.2
+      version: 1.1.2
+    express:
+      specifier: 5.3.0
+      version: 5.3.0
+    express-rate-limit:
+      specifier: 8.7.6
+      version: 8.7.6
+    express-session:
+      specifier: 1.19.0
+      version: 1.19.0
+    fast-check:
+      specifier: 5.0.1
+      version: 5.0.1
+    fastify:
+      specifier: 5.12.10
+      version: 5.12.10
+    groupmq:
+      specifier: 1.1.0
+      version: 1.1.0
+    ignore:
+      specifier: 7.0.21
+      version: 7.0.21
+    ioredis:
+      specifier: 6.2.0
+      version: 6.2.0
+    jsonc-parser:
+      specifier: 3.3.1
+      version: 3.3.1
+    keyv:
+      specifier: 6.3.0
+      version: 6.3.0
+    knip:
+      specifier: 6.63.0
+      version: 6.63.0
+    linkedom:
+      specifier: 0.18.15
+      version: 0.18.15
+    markdown-it:
+      specifier: 15.3.0
+      version: 15.3.0
+    msgpackr:
+      specifier: 2.1.6
+      version: 2.1.6
+    nats:
+      specifier: 2.29.3
+      version: 2.29.3
+    node-sqlite3-wasm:
+      specifier: 0.8.62
+      version: 0.8.62
+    oxc-parser:
+      specifier: 0.166.0
+      version: 0.166.0
+    p-limit:
+      specifier: 7.3.3
+      version: 7.3.3
+    pino:
+      specifier: 10.4.0
+      version: 10.4.0
+    playwright-core:
+      specifier: 1.66.1
+      version: 1.66.1
+    pm2:
+      specifier: 7.1.5
+      version: 7.1.5
+    preact:
+      specifier: 11.3.1
+      version: 11.3.1
+    prom-client:
+      specifier: 15.1.3
+      version: 15.1.3
+    proper-lockfile:
+      specifier: 4.1.2
+      version: 4.1.2
+    publint:
+      specifier: 0.3.25
+      version: 0.3.25
+    rate-limit-redis:
+      specifier: 6.0.2
+      version: 6.0.2
+    redis:
+      specifier: 6.4.0
+      version: 6.4.0
+    redlock:
+      specifier: 5.0.0-beta.2
+      version: 5.0.0-beta.2
+    reflect-metadata:
+      specifier: 0.2.2
+      version: 0.2.2
+    rolldown:
+      specifier: 1.6.0
+      version: 1.6.0
+    rxjs:
+      specifier: 7.8.2
+      version: 7.8.2
+    selfsigned:
+      specifier: 5.5.0
+      version: 5.5.0
+    signal-exit:
+      specifier: 4.1.0
+      version: 4.1.0
+    sirv:
+      specifier: 3.0.2
+      version: 3.0.2
+    superjson:
+      specifier: 2.2.7
+      version: 2.2.7
+    tap-parser:
+      specifier: 18.3.4
+      version: 18.3.4
+    tar:
+      specifier: 8.2.9
+      version: 8.2.9
+    tsx:
+      specifier: 4.23.18
+      version: 4.23.18
+    typedoc:
+      specifier: 0.28.20
+      version: 0.28.20
+    typedoc-plugin-markdown:
+      specifier: 4.14.2
+      version: 4.14.2
+    typescript:
+      specifier: 7.1.2
+      version: 7.1.2
+    vite:
+      specifier: 8.4.6
+      version: 8.4.6
+    vitepress:
+      specifier: 1.6.4
+      version: 1.6.4
+    vue:
+      specifier: 3.5.49
+      version: 3.5.49
+    winston:
+      specifier: 3.19.0
+      version: 3.19.0
+    yaml:
+      specifier: 2.9.1
+      version: 2.9.1
+    zeromq:
+      specifier: 6.8.0
+      version: 6.8.0
+    zod:
+      specifier: 4.7.4
+      version: 4.7.4
+  older:
+    '@nats-io/jetstream':
+      specifier: 3.4.0
+      version: 3.4.0
+    '@nats-io/transport-node':
+      specifier: 3.4.0
+      version: 3.4.0
+    fastify-session-11-1:
+      specifier: npm:@fastify/session@11.1.3
+      version: 11.1.3
+    keyv-5:
+      specifier: npm:keyv@5.6.0
+      version: 5.6.0
+    oldest-express:
+      specifier: npm:express@4.18.2
+      version: 4.18.2
+    oldest-express-rate-limit:
+      specifier: npm:express-rate-limit@7.0.0
+      version: 7.0.0
+    oldest-express-session:
+      specifier: npm:express-session@1.17.3
+      version: 1.17.3
+    oldest-fastify:
+      specifier: npm:fastify@4.28.1
+      version: 4.28.1
+    oldest-fastify-cookie:
+      specifier: npm:@fastify/cookie@9.4.0
+      version: 9.4.0
+    oldest-fastify-session:
+      specifier: npm:@fastify/session@10.9.0
+      version: 10.9.0
+    oldest-keyv:
+      specifier: npm:keyv@5.0.0
+      version: 5.0.0
+    oldest-typescript:
+      specifier: npm:typescript@5.6.2
+      version: 5.6.2
+    signal-exit-3:
+      specifier: npm:signal-exit@3.0.7
+      version: 3.0.7
+    typescript:
+      specifier: 6.0.3
+      version: 6.0.3
+    typescript-5.4:
+      specifier: npm:typescript@5.4.5
+      version: 5.4.5
+    zod-3.24:
+      specifier: npm:zod@3.24.0
+      version: 3.24.0
+    zod-3.25:
+      specifier: npm:zod@3.25.76
+      version: 3.25.76
+    zod-4.0:
+      specifier: npm:zod@4.0.0
+      version: 4.0.0
+    zod-4.1:
+      specifier: npm:zod@4.1.13
+      version: 4.1.13
+    zod-4.2:
+      specifier: npm:zod@4.2.1
+      version: 4.2.1
+    zod-4.3:
+      specifier: npm:zod@4.3.6
+      version: 4.3.6
+    zod-4.4:
+      specifier: npm:zod@4.4.3
+      version: 4.4.3
+    zod-4.5:
+      specifier: npm:zod@4.5.4
+      version: 4.5.4
+    zod-4.6:
+      specifier: npm:zod@4.6.7
+      version: 4.6.7
+
 overrides:
   '@rollup/pluginutils>rollup': '-'
   '@keyv/test-suite>sqlite3': '-'
   '@keyv/test-suite>vitest': '-'
   '@keyv/test-suite>@vitest/coverage-v8': '-'
+  '@keyv/test-suite>keyv': '*'
   paxakos: link:packages/paxakos
 
 importers:
@@ -62,16 +382,16 @@ importers:
   bench:
     dependencies:
       '@nats-io/jetstream':
-        specifier: 3.4.0
+        specifier: catalog:older
         version: 3.4.0
       '@nats-io/kv':
-        specifier: 3.4.0
+        specifier: 'catalog:'
         version: 3.4.0
       '@nats-io/transport-node':
-        specifier: 3.4.0
+        specifier: catalog:older
         version: 3.4.0
       '@observablehq/plot':
-        specifier: 0.6.19
+        specifier: 'catalog:'
         version: 0.6.19
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -101,95 +421,95 @@ importers:
         specifier: workspace:^
         version: link:../packages/transport-zmq
       bullmq:
-        specifier: 6.9.14
+        specifier: 'catalog:'
         version: 6.9.14(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
       connect-redis:
-        specifier: 11.0.0
+        specifier: 'catalog:'
         version: 11.0.0(express-session@1.19.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
       etcd3:
-        specifier: 1.1.2
+        specifier: 'catalog:'
         version: 1.1.2
       express:
-        specifier: 5.3.0
+        specifier: 'catalog:'
         version: 5.3.0(supports-color@8.1.1)
       express-rate-limit:
-        specifier: 8.7.6
+        specifier: 'catalog:'
         version: 8.7.6(express@5.3.0(supports-color@8.1.1))(supports-color@8.1.1)
       express-session:
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0(supports-color@8.1.1)
       groupmq:
-        specifier: 1.1.0
+        specifier: 'catalog:'
         version: 1.1.0(ioredis@6.2.0(supports-color@8.1.1))
       ioredis:
-        specifier: 6.2.0
+        specifier: 'catalog:'
         version: 6.2.0(supports-color@8.1.1)
       linkedom:
-        specifier: 0.18.15
+        specifier: 'catalog:'
         version: 0.18.15
       paxakos:
         specifier: link:../packages/paxakos
         version: link:../packages/paxakos
       proper-lockfile:
-        specifier: 4.1.2
+        specifier: 'catalog:'
         version: 4.1.2
       rate-limit-redis:
-        specifier: 6.0.2
+        specifier: 'catalog:'
         version: 6.0.2(express-rate-limit@8.7.6(express@5.3.0(supports-color@8.1.1))(supports-color@8.1.1))
       redis:
-        specifier: 6.4.0
+        specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.10.0)
       redlock:
-        specifier: 5.0.0-beta.2
+        specifier: 'catalog:'
         version: 5.0.0-beta.2
       zeromq:
-        specifier: 6.8.0
+        specifier: 'catalog:'
         version: 6.8.0
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@types/express':
-        specifier: 5.0.6
+        specifier: 'catalog:'
         version: 5.0.6
       '@types/express-session':
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       '@types/proper-lockfile':
-        specifier: 4.1.4
+        specifier: 'catalog:'
         version: 4.1.4
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   examples:
     dependencies:
       '@fastify/cookie':
-        specifier: 11.1.6
+        specifier: 'catalog:'
         version: 11.1.6
       '@fastify/session':
-        specifier: 11.2.2
+        specifier: 'catalog:'
         version: 11.2.2
       '@nestjs/common':
-        specifier: 12.9.0
+        specifier: 'catalog:'
         version: 12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
       '@nestjs/core':
-        specifier: 12.9.0
+        specifier: 'catalog:'
         version: 12.9.0(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-fastify':
-        specifier: 12.7.3
+        specifier: 'catalog:'
         version: 12.7.3(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.9.0(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(reflect-metadata@0.2.2)(rxjs@7.8.2))(rxjs@7.8.2)
       '@opentelemetry/api':
-        specifier: 1.10.0
+        specifier: 'catalog:'
         version: 1.10.0
       '@opentelemetry/sdk-trace-base':
-        specifier: 2.12.2
+        specifier: 'catalog:'
         version: 2.12.2(@opentelemetry/api@1.10.0)
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -222,44 +542,44 @@ importers:
         specifier: workspace:^
         version: link:../packages/transport-zmq
       cborg:
-        specifier: 7.0.1
+        specifier: 'catalog:'
         version: 7.0.1
       express:
-        specifier: 5.3.0
+        specifier: 'catalog:'
         version: 5.3.0(supports-color@8.1.1)
       express-rate-limit:
-        specifier: 8.7.6
+        specifier: 'catalog:'
         version: 8.7.6(express@5.3.0(supports-color@8.1.1))(supports-color@8.1.1)
       express-session:
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0(supports-color@8.1.1)
       fastify:
-        specifier: 5.12.10
+        specifier: 'catalog:'
         version: 5.12.10
       keyv:
-        specifier: 6.3.0
+        specifier: 'catalog:'
         version: 6.3.0
       node-sqlite3-wasm:
-        specifier: 0.8.62
+        specifier: 'catalog:'
         version: 0.8.62
       paxakos:
         specifier: link:../packages/paxakos
         version: link:../packages/paxakos
       prom-client:
-        specifier: 15.1.3
+        specifier: 'catalog:'
         version: 15.1.3
       reflect-metadata:
-        specifier: 0.2.2
+        specifier: 'catalog:'
         version: 0.2.2
       rxjs:
-        specifier: 7.8.2
+        specifier: 'catalog:'
         version: 7.8.2
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 'catalog:'
+        version: 4.7.4
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/autofill':
         specifier: workspace:^
@@ -316,40 +636,40 @@ importers:
         specifier: workspace:^
         version: link:../packages/decorations/verify
       '@types/express':
-        specifier: 5.0.6
+        specifier: 'catalog:'
         version: 5.0.6
       '@types/express-session':
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       esbuild:
-        specifier: 0.28.2
+        specifier: 'catalog:'
         version: 0.28.2
       ioredis:
-        specifier: 6.2.0
+        specifier: 'catalog:'
         version: 6.2.0(supports-color@8.1.1)
       pm2:
-        specifier: 7.1.5
+        specifier: 'catalog:'
         version: 7.1.5(supports-color@8.1.1)
       signal-exit:
-        specifier: 4.1.0
+        specifier: 'catalog:'
         version: 4.1.0
       signal-exit-3:
-        specifier: npm:signal-exit@3.0.7
+        specifier: catalog:older
         version: signal-exit@3.0.7
       tsx:
-        specifier: 4.23.18
+        specifier: 'catalog:'
         version: 4.23.18
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
       yaml:
-        specifier: 2.9.1
+        specifier: 'catalog:'
         version: 2.9.1
 
   packages/admin:
@@ -374,7 +694,7 @@ importers:
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/browser':
         specifier: workspace:^
@@ -407,22 +727,22 @@ importers:
         specifier: workspace:^
         version: link:../transport-tcp
       '@types/express':
-        specifier: 5.0.6
+        specifier: 'catalog:'
         version: 5.0.6
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       express:
-        specifier: 5.3.0
+        specifier: 'catalog:'
         version: 5.3.0(supports-color@8.1.1)
       fastify:
-        specifier: 5.12.10
+        specifier: 'catalog:'
         version: 5.12.10
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/authenticated:
@@ -432,7 +752,7 @@ importers:
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/conformance':
         specifier: workspace:^
@@ -441,22 +761,22 @@ importers:
         specifier: workspace:^
         version: link:../core
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/cli:
     dependencies:
       '@exodus/bytes':
-        specifier: 1.16.0
+        specifier: 'catalog:'
         version: 1.16.0(@noble/hashes@1.8.0)
       '@paxakos/admin':
         specifier: workspace:^
@@ -477,17 +797,17 @@ importers:
         specifier: workspace:^
         version: link:../storage-fs
       commander:
-        specifier: 15.1.0
+        specifier: 'catalog:'
         version: 15.1.0
       jsonc-parser:
-        specifier: 3.3.1
+        specifier: 'catalog:'
         version: 3.3.1
       paxakos:
         specifier: link:../paxakos
         version: link:../paxakos
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/servers':
         specifier: workspace:^
@@ -496,16 +816,16 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/client:
@@ -524,7 +844,7 @@ importers:
         version: link:../schedules
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/autofill':
         specifier: workspace:^
@@ -548,34 +868,34 @@ importers:
         specifier: workspace:^
         version: link:../decorations/track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/conformance:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/coordination:
@@ -597,7 +917,7 @@ importers:
         version: link:../decorations/schemas
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/autofill':
         specifier: workspace:^
@@ -621,79 +941,79 @@ importers:
         specifier: workspace:^
         version: link:../decorations/track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 'catalog:'
+        version: 4.7.4
       zod-3.24:
-        specifier: npm:zod@3.24.0
+        specifier: catalog:older
         version: zod@3.24.0
       zod-3.25:
-        specifier: npm:zod@3.25.76
+        specifier: catalog:older
         version: zod@3.25.76
       zod-4.0:
-        specifier: npm:zod@4.0.0
+        specifier: catalog:older
         version: zod@4.0.0
       zod-4.1:
-        specifier: npm:zod@4.1.13
+        specifier: catalog:older
         version: zod@4.1.13
       zod-4.2:
-        specifier: npm:zod@4.2.1
+        specifier: catalog:older
         version: zod@4.2.1
       zod-4.3:
-        specifier: npm:zod@4.3.6
+        specifier: catalog:older
         version: zod@4.3.6
       zod-4.4:
-        specifier: npm:zod@4.4.3
+        specifier: catalog:older
         version: zod@4.4.3
       zod-4.5:
-        specifier: npm:zod@4.5.4
+        specifier: catalog:older
         version: zod@4.5.4
       zod-4.6:
-        specifier: npm:zod@4.6.7
+        specifier: catalog:older
         version: zod@4.6.7
 
   packages/core:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       cbor-x:
-        specifier: 1.6.12
+        specifier: 'catalog:'
         version: 1.6.12
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       msgpackr:
-        specifier: 2.1.6
+        specifier: 'catalog:'
         version: 2.1.6
       superjson:
-        specifier: 2.2.7
+        specifier: 'catalog:'
         version: 2.2.7
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/autofill:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -705,19 +1025,19 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/catch-up:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -729,13 +1049,13 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/delegation:
@@ -748,7 +1068,7 @@ importers:
         version: link:../../requests
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/autofill':
         specifier: workspace:^
@@ -772,16 +1092,16 @@ importers:
         specifier: workspace:^
         version: link:../track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/ensure-leadership:
@@ -791,7 +1111,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -803,13 +1123,13 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/heartbeats:
@@ -819,7 +1139,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -831,13 +1151,13 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/leadership:
@@ -847,7 +1167,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -868,13 +1188,13 @@ importers:
         specifier: workspace:^
         version: link:../track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/leaser:
@@ -884,7 +1204,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -893,16 +1213,16 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/logging:
@@ -912,10 +1232,10 @@ importers:
         version: link:../../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@nestjs/common':
-        specifier: 12.9.0
+        specifier: 'catalog:'
         version: 12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
       '@paxakos/core':
         specifier: workspace:^
@@ -927,25 +1247,25 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       pino:
-        specifier: 10.4.0
+        specifier: 'catalog:'
         version: 10.4.0
       reflect-metadata:
-        specifier: 0.2.2
+        specifier: 'catalog:'
         version: 0.2.2
       rxjs:
-        specifier: 7.8.2
+        specifier: 'catalog:'
         version: 7.8.2
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
       winston:
-        specifier: 3.19.0
+        specifier: 'catalog:'
         version: 3.19.0
 
   packages/decorations/master-leases:
@@ -955,7 +1275,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -967,26 +1287,26 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/metrics:
     dependencies:
       prom-client:
-        specifier: 15.1.3
+        specifier: 'catalog:'
         version: 15.1.3
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/client':
         specifier: workspace:^
@@ -1019,19 +1339,19 @@ importers:
         specifier: workspace:^
         version: link:../track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/releaser:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1046,13 +1366,13 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/schemas:
@@ -1065,7 +1385,7 @@ importers:
         version: link:../../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1074,31 +1394,31 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 'catalog:'
+        version: 4.7.4
 
   packages/decorations/tracing:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@opentelemetry/api':
-        specifier: 1.10.0
+        specifier: 'catalog:'
         version: 1.10.0
       '@opentelemetry/context-async-hooks':
-        specifier: 3.2.0
+        specifier: 'catalog:'
         version: 3.2.0(@opentelemetry/api@1.10.0)
       '@opentelemetry/sdk-trace-base':
-        specifier: 2.12.2
+        specifier: 'catalog:'
         version: 2.12.2(@opentelemetry/api@1.10.0)
       '@paxakos/client':
         specifier: workspace:^
@@ -1119,19 +1439,19 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/track-leadership:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1143,16 +1463,16 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/decorations/verify:
@@ -1162,7 +1482,7 @@ importers:
         version: link:../../errors
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/catch-up':
         specifier: workspace:^
@@ -1174,31 +1494,31 @@ importers:
         specifier: workspace:^
         version: link:../../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/errors:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/explorer:
@@ -1211,19 +1531,19 @@ importers:
         version: link:../simulator
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/link:
@@ -1239,22 +1559,22 @@ importers:
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/migrate:
@@ -1266,11 +1586,11 @@ importers:
         specifier: workspace:^
         version: link:../storage-fs
       commander:
-        specifier: 15.1.0
+        specifier: 'catalog:'
         version: 15.1.0
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1282,13 +1602,13 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/paxakos:
@@ -1361,10 +1681,10 @@ importers:
         version: link:../decorations/verify
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@nats-io/transport-node':
-        specifier: 3.5.0
+        specifier: 'catalog:'
         version: 3.5.0
       '@paxakos/admin':
         specifier: workspace:^
@@ -1391,25 +1711,25 @@ importers:
         specifier: workspace:^
         version: link:../transport-zmq
       '@sinonjs/fake-timers':
-        specifier: 16.0.1
+        specifier: 'catalog:'
         version: 16.0.1
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       ioredis:
-        specifier: 6.2.0
+        specifier: 'catalog:'
         version: 6.2.0(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/requests:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1418,16 +1738,16 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/schedules:
@@ -1445,11 +1765,11 @@ importers:
         specifier: workspace:^
         version: link:../settings
       croner:
-        specifier: 11.2.3
+        specifier: 'catalog:'
         version: 11.2.3
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/autofill':
         specifier: workspace:^
@@ -1476,31 +1796,31 @@ importers:
         specifier: workspace:^
         version: link:../decorations/track-leadership
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/settings:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/simulator:
@@ -1510,7 +1830,7 @@ importers:
         version: link:../storage-fs
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/core':
         specifier: workspace:^
@@ -1519,16 +1839,16 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/storage-fs:
@@ -1538,7 +1858,7 @@ importers:
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/conformance':
         specifier: workspace:^
@@ -1550,32 +1870,32 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/stores:
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@fastify/cookie':
-        specifier: 11.1.6
+        specifier: 'catalog:'
         version: 11.1.6
       '@fastify/session':
-        specifier: 11.2.2
+        specifier: 'catalog:'
         version: 11.2.2
       '@keyv/test-suite':
-        specifier: 2.1.2
-        version: 2.1.2(keyv@5.6.0)
+        specifier: 'catalog:'
+        version: 2.1.2(keyv@6.3.0)
       '@paxakos/coordination':
         specifier: workspace:^
         version: link:../coordination
@@ -1589,74 +1909,77 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/express':
-        specifier: 5.0.6
+        specifier: 'catalog:'
         version: 5.0.6
       '@types/express-session':
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       cache-manager:
-        specifier: 7.2.12
-        version: 7.2.12
+        specifier: 'catalog:'
+        version: 8.0.1
       express:
-        specifier: 5.3.0
+        specifier: 'catalog:'
         version: 5.3.0(supports-color@8.1.1)
       express-rate-limit:
-        specifier: 8.7.6
+        specifier: 'catalog:'
         version: 8.7.6(express@5.3.0(supports-color@8.1.1))(supports-color@8.1.1)
       express-session:
-        specifier: 1.19.0
+        specifier: 'catalog:'
         version: 1.19.0(supports-color@8.1.1)
       fastify:
-        specifier: 5.12.10
+        specifier: 'catalog:'
         version: 5.12.10
       fastify-session-11-1:
-        specifier: npm:@fastify/session@11.1.3
+        specifier: catalog:older
         version: '@fastify/session@11.1.3'
       keyv:
-        specifier: 5.6.0
-        version: 5.6.0
+        specifier: 'catalog:'
+        version: 6.3.0
+      keyv-5:
+        specifier: catalog:older
+        version: keyv@5.6.0
       oldest-express:
-        specifier: npm:express@4.18.2
+        specifier: catalog:older
         version: express@4.18.2(supports-color@8.1.1)
       oldest-express-rate-limit:
-        specifier: npm:express-rate-limit@7.0.0
+        specifier: catalog:older
         version: express-rate-limit@7.0.0(express@5.3.0(supports-color@8.1.1))
       oldest-express-session:
-        specifier: npm:express-session@1.17.3
+        specifier: catalog:older
         version: express-session@1.17.3(supports-color@8.1.1)
       oldest-fastify:
-        specifier: npm:fastify@4.28.1
+        specifier: catalog:older
         version: fastify@4.28.1
       oldest-fastify-cookie:
-        specifier: npm:@fastify/cookie@9.4.0
+        specifier: catalog:older
         version: '@fastify/cookie@9.4.0'
       oldest-fastify-session:
-        specifier: npm:@fastify/session@10.9.0
+        specifier: catalog:older
         version: '@fastify/session@10.9.0'
       oldest-keyv:
-        specifier: npm:keyv@5.0.0
+        specifier: catalog:older
         version: keyv@5.0.0
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/transport-nats:
     dependencies:
       '@nats-io/transport-node':
-        specifier: 3.5.0
+        specifier: 'catalog:'
         version: 3.5.0
       '@paxakos/settings':
         specifier: workspace:^
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -1674,16 +1997,16 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       nats:
-        specifier: 2.29.3
+        specifier: 'catalog:'
         version: 2.29.3
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/transport-redis:
@@ -1692,11 +2015,11 @@ importers:
         specifier: workspace:^
         version: link:../settings
       ioredis:
-        specifier: 6.2.0
+        specifier: 'catalog:'
         version: 6.2.0(supports-color@8.1.1)
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -1714,13 +2037,13 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/transport-tcp:
@@ -1730,7 +2053,7 @@ importers:
         version: link:../settings
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -1748,16 +2071,16 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   packages/transport-zmq:
@@ -1766,11 +2089,11 @@ importers:
         specifier: workspace:^
         version: link:../settings
       zeromq:
-        specifier: 6.8.0
+        specifier: 'catalog:'
         version: 6.8.0
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/authenticated':
         specifier: workspace:^
@@ -1788,22 +2111,22 @@ importers:
         specifier: workspace:^
         version: link:../../tests/testing
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   playground:
     dependencies:
       '@fontsource-variable/inter':
-        specifier: 6.0.3
+        specifier: 'catalog:'
         version: 6.0.3
       '@paxakos/autofill':
         specifier: workspace:^
@@ -1860,11 +2183,11 @@ importers:
         specifier: workspace:^
         version: link:../packages/decorations/verify
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 'catalog:'
+        version: 11.3.1
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/browser':
         specifier: workspace:^
@@ -1873,29 +2196,29 @@ importers:
         specifier: workspace:^
         version: link:../scripts
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       markdown-it:
-        specifier: 15.3.0
+        specifier: 'catalog:'
         version: 15.3.0
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
       vite:
-        specifier: 8.4.6
+        specifier: 'catalog:'
         version: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
 
   scripts:
     devDependencies:
       '@arethetypeswrong/core':
-        specifier: 0.18.5
+        specifier: 'catalog:'
         version: 0.18.5
       '@microsoft/api-extractor':
-        specifier: 7.61.3
-        version: 7.61.3(@types/node@26.6.13)
+        specifier: 'catalog:'
+        version: 7.61.4(@types/node@26.6.13)
       '@paxakos/authenticated':
         specifier: workspace:^
         version: link:../packages/authenticated
@@ -1924,46 +2247,49 @@ importers:
         specifier: workspace:^
         version: link:../packages/transport-redis
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       esbuild:
-        specifier: 0.28.2
+        specifier: 'catalog:'
         version: 0.28.2
       ignore:
-        specifier: 7.0.21
+        specifier: 'catalog:'
         version: 7.0.21
       knip:
-        specifier: 6.63.0
+        specifier: 'catalog:'
         version: 6.63.0
+      oldest-typescript:
+        specifier: catalog:older
+        version: typescript@5.6.2
       oxc-parser:
-        specifier: 0.166.0
+        specifier: 'catalog:'
         version: 0.166.0
       p-limit:
-        specifier: 7.3.3
+        specifier: 'catalog:'
         version: 7.3.3
       paxakos:
         specifier: link:../packages/paxakos
         version: link:../packages/paxakos
       publint:
-        specifier: 0.3.25
+        specifier: 'catalog:'
         version: 0.3.25
       rolldown:
-        specifier: 1.6.0
+        specifier: 'catalog:'
         version: 1.6.0
       tap-parser:
-        specifier: 18.3.4
+        specifier: 'catalog:'
         version: 18.3.4
       tar:
-        specifier: 8.2.9
+        specifier: 'catalog:'
         version: 8.2.9
       typescript-5.4:
-        specifier: npm:typescript@5.4.5
+        specifier: catalog:older
         version: typescript@5.4.5
 
   site:
     devDependencies:
       '@mermaid-js/tiny':
-        specifier: 12.4.0
+        specifier: 'catalog:'
         version: 12.4.0
       '@paxakos/browser':
         specifier: workspace:^
@@ -1972,41 +2298,41 @@ importers:
         specifier: workspace:^
         version: link:../scripts
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       sirv:
-        specifier: 3.0.2
+        specifier: 'catalog:'
         version: 3.0.2
       typedoc:
-        specifier: 0.28.20
+        specifier: 'catalog:'
         version: 0.28.20(typescript@6.0.3)
       typedoc-plugin-markdown:
-        specifier: 4.14.2
+        specifier: 'catalog:'
         version: 4.14.2(typedoc@0.28.20(typescript@6.0.3))
       typescript:
-        specifier: 6.0.3
+        specifier: catalog:older
         version: 6.0.3
       vitepress:
-        specifier: 1.6.4
+        specifier: 'catalog:'
         version: 1.6.4(@algolia/client-search@5.67.0)(@types/node@26.6.13)(lightningcss@1.33.0)(postcss@8.5.35)(search-insights@2.17.3)(typescript@6.0.3)
       vue:
-        specifier: 3.5.49
+        specifier: 'catalog:'
         version: 3.5.49(typescript@6.0.3)
 
   tests/browser:
     dependencies:
       playwright-core:
-        specifier: 1.66.1
+        specifier: 'catalog:'
         version: 1.66.1
     devDependencies:
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   tests/integration:
@@ -2046,7 +2372,7 @@ importers:
         version: link:../../packages/paxakos
     devDependencies:
       '@ava/typescript':
-        specifier: 7.0.0
+        specifier: 'catalog:'
         version: 7.0.0
       '@paxakos/admin':
         specifier: workspace:^
@@ -2079,29 +2405,29 @@ importers:
         specifier: workspace:^
         version: link:../../packages/transport-zmq
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       ava:
-        specifier: 8.6.1
+        specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
       fast-check:
-        specifier: 5.0.1
+        specifier: 'catalog:'
         version: 5.0.1
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   tests/servers:
     dependencies:
       selfsigned:
-        specifier: 5.5.0
+        specifier: 'catalog:'
         version: 5.5.0
     devDependencies:
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
   tests/testing:
@@ -2111,10 +2437,10 @@ importers:
         version: link:../../packages/core
     devDependencies:
       '@types/node':
-        specifier: 26.6.13
+        specifier: 'catalog:'
         version: 26.6.13
       typescript:
-        specifier: 7.1.2
+        specifier: 'catalog:'
         version: 7.1.2
 
 packages:
@@ -2298,8 +2624,9 @@ packages:
   '@braidai/lang@1.1.2':
     resolution: {integrity: sha512-qBcknbBufNHlui137Hft8xauQMTZDKdophmLFv05r2eNmdIv/MlPuP4TdUknHG68UdWLgVZwgxVe735HzJNIwA==}
 
-  '@cacheable/utils@2.5.2':
-    resolution: {integrity: sha512-tg+/fHidqcD3cDa1n3CzrGjCVL9UzxP4UORvMgNtR1qSa3k95v8qkD3JfigHJwkoyec3ewI4pDlSIvWbs709pQ==}
+  '@cacheable/utils@4.0.0':
+    resolution: {integrity: sha512-fwvwifzTrnYAD28wkDq2SvLia6I0TVuSXf8KOluffpB3j7qbeaY8xtKs3p1gY9gqGeLNkjvkJNRNN1DaQLhJkQ==}
+    engines: {node: '>=22.19.0'}
 
   '@cbor-extract/cbor-extract-darwin-arm64@2.2.3':
     resolution: {integrity: sha512-qpUy9Yoisi6a7QHOVa+AlnqfN7eVstSRhpLwiLnwi6i3SNLkM5D2Z7MXl4LC5nUGA77mZEt479cPH3u8GD163Q==}
@@ -2855,7 +3182,7 @@ packages:
   '@keyv/test-suite@2.1.2':
     resolution: {integrity: sha512-3DizJxnIx4OSDSYsGoY8Z4KYYmYGfz97D/0AwPd2sMYTcdKcfumXCKBo4YAYgS32uFJRvqs8HUFHyg8noJ8AGA==}
     peerDependencies:
-      keyv: ^5.5.4
+      keyv: '*'
 
   '@loaderkit/resolve@1.0.6':
     resolution: {integrity: sha512-G8FdIoF5CypfwmD9rl8BXod5HDn8JqB0CCNBXDTaRZ+yRYhARrrSToX1zg1zy9jX3zLqigsELwhT4gNtkdQAUg==}
@@ -2885,12 +3212,12 @@ packages:
     resolution: {integrity: sha512-cII7fR5OzFkskAY3AYYOR7q0Hk3ZFEZS4Gu3h5tSxgHnOpoyhpzYScPUifyOx2voCuIGpjkQKPJ2NxjTiozXKQ==}
     engines: {node: '>=22.12.0'}
 
-  '@microsoft/api-extractor-model@7.33.21':
-    resolution: {integrity: sha512-ZuriE0KvLcS+OGwClo4dregx4BZGfh+IDfCR9neh9U0WKyJZNgWkdELGtsL0YaFlXbLLZ11E4UiBy4OI7HMq8g==}
+  '@microsoft/api-extractor-model@7.33.22':
+    resolution: {integrity: sha512-bS1vGF+Gy1WPkoCgBaLnyfdnLfjGKoGx0crCOmJCzW1PZZ4dQr0yp9mjxQzqVcjQQp95FOpWDip7oBlfIl6Zaw==}
     engines: {node: '>=20.9.0'}
 
-  '@microsoft/api-extractor@7.61.3':
-    resolution: {integrity: sha512-UO1jG4Bx8vQjMR1IhAuUCaya9u1msZ1MRK10k5BHKFaoaPz9obvNnBlojMNZ95Q1vlczq/EKQXgBMpOlc+Xc6g==}
+  '@microsoft/api-extractor@7.61.4':
+    resolution: {integrity: sha512-vzRnqa/cXMC+No+BnsPhyYH6WINs9TRfzpmtfBOYTsgl1FTMWdhKsFseOniLxu29mICp9v2FOpzmwBQZjz2wiw==}
     engines: {node: '>=20.9.0'}
     hasBin: true
 
@@ -3970,8 +4297,8 @@ packages:
     cpu: [x64]
     os: [win32]
 
-  '@rushstack/node-core-library@5.26.1':
-    resolution: {integrity: sha512-nYd0MgVTljuDKzIc5h4H8gZu5YbNGQGqDbPK7WGHoN15X0YAIMEbcQqPhwHTecvIWVki/fmrPMSG4/wvMf2G3A==}
+  '@rushstack/node-core-library@5.27.0':
+    resolution: {integrity: sha512-0n/zCZiM/KyWC5DbQGr2UDAxh2mxgG8+61pHCo5MOQ0oeSCpnKQD2DHYKjp0uk/szfJYzl+fx6Or5CjOk+r7NA==}
     engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
@@ -3979,8 +4306,9 @@ packages:
       '@types/node':
         optional: true
 
-  '@rushstack/problem-matcher@0.2.1':
-    resolution: {integrity: sha512-gulfhBs6n+I5b7DvjKRfhMGyUejtSgOHTclF/eONr8hcgF1APEDjhxIsfdUYYMzC3rvLwGluqLjbwCFZ8nxrog==}
+  '@rushstack/problem-matcher@0.2.2':
+    resolution: {integrity: sha512-f8hcFDyekhdlAbjRWB7VdBEhY3dwdWVLX4EVI6V1AvF06u3qWPGuzYnstJ0LZyTnVhg+cEr4HG40CtHpETJS+Q==}
+    engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
     peerDependenciesMeta:
@@ -3991,8 +4319,8 @@ packages:
     resolution: {integrity: sha512-SHZdzc9b2ptUb5uvRWALtAceD/QKZ4UAnZjcaKviTMPmHBnW14gs7XDocn6sDv2EqgnxxFPFkpV7/I3cUijCbw==}
     engines: {node: '>=20.9.0'}
 
-  '@rushstack/terminal@0.24.13':
-    resolution: {integrity: sha512-lXfkPLvzsYy9tZh5YjrpIRfA/mfqXzaDZVa1Ahh3A/OhTTzxzkaQjqwaXSg7zvyiMpow7S5Vtb0/WMmzwkHmTg==}
+  '@rushstack/terminal@0.24.14':
+    resolution: {integrity: sha512-W/QPktXr/7kPpfZ/grpInb4L8BeL8015p8BpYHky7TETS2eblUD2Xgoamosts73j+beOMVoU4A2ERLueDtSoIA==}
     engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
@@ -4000,8 +4328,8 @@ packages:
       '@types/node':
         optional: true
 
-  '@rushstack/ts-command-line@5.3.23':
-    resolution: {integrity: sha512-eweYNGcpy7WS3b7a3Ayvnvche3uYBBLLeyqc35UYBwYL6Ek0uP45NNZOHTOmFC0kLDJHoonY96vxUppJtrYWIA==}
+  '@rushstack/ts-command-line@5.3.24':
+    resolution: {integrity: sha512-2hHp0T/du+vWTIBPHctgV3aoDWOGDtGnIXaDi5tdMIPRbgoDz7SvwMd3nK7DTqweZTCjMb3Nu+IuSkkFa8T/BQ==}
     engines: {node: '>=20.9.0'}
 
   '@sec-ant/readable-stream@0.4.1':
@@ -4641,8 +4969,9 @@ packages:
     resolution: {integrity: sha512-8zc+h51HxpodKsA7L4PpBNd+9qlrfuUcyUDE5a793BJfN4NZgwk7v9NmrY3ptZ+Sk0+ToigxSzkb47AsEgyizw==}
     engines: {node: '>=20.19.0'}
 
-  cache-manager@7.2.12:
-    resolution: {integrity: sha512-glz4pNLt93aUmwcxknVym30tFNYwje1uHr0C1dFvUKRzUxcBDQfBpQ0mn1M9ZWAWbPxNFp4cJr8kXIxomaubOw==}
+  cache-manager@8.0.1:
+    resolution: {integrity: sha512-CyWszjPVA11VB7W/kY3jpuiVL7EsRiXkQuKiQhCLMU5VuKunYQ7AxLJUFAoS9mJiXHQmWanH/mnWVxEaveQ04Q==}
+    engines: {node: '>=22.19.0'}
 
   call-bind-apply-helpers@1.0.2:
     resolution: {integrity: sha512-Sp1ablJ0ivDkSzjcaJdxEunN5/XvksFJ2sMBFfq6x0ryhQV/2b/KwFe21cMpmHtPOSij8K99/wSfoEuTObmuMQ==}
@@ -5458,8 +5787,8 @@ packages:
     resolution: {integrity: sha512-1cDNdwJ2Jaohmb3sg4OmKaMBwuC48sYni5HUw2DvsC8LjGTLK9h+eb1X6RyuOHe4hT0ULCW68iomhjUoKUqlPQ==}
     engines: {node: '>= 0.4'}
 
-  hashery@3.0.6:
-    resolution: {integrity: sha512-o5cIFPKDvcNbz8gjVfiguXhjnByXuEPLT3c39hsxD59sLA/6odMTRQNT2DFskAo/i8URfwLZfnqJG1xjVCBi+Q==}
+  hashery@4.0.0:
+    resolution: {integrity: sha512-/Uxu9vsULpETPJZTCmFiqeUorO3VABIduylaN+8d+duv+WL03+F6e8D/NOYDKrWORXWlCsH3rk05lx3vtCFl9g==}
     engines: {node: '>=22.18'}
 
   hasown@2.0.4:
@@ -6223,8 +6552,8 @@ packages:
       preact-render-to-string:
         optional: true
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -6819,6 +7148,11 @@ packages:
     engines: {node: '>=14.17'}
     hasBin: true
 
+  typescript@5.6.2:
+    resolution: {integrity: sha512-NW8ByodCSNCwZeghjN3o+JX5OFH0Ojg6sadjEKY4huZ52TqbJTJnDo5+Tw98lSy63NZvi4n+ez5m2u5d4PkZyw==}
+    engines: {node: '>=14.17'}
+    hasBin: true
+
   typescript@6.0.3:
     resolution: {integrity: sha512-y2TvuxSZPDyQakkFRPZHKFm+KKVqIisdg9/CZwm9ftvKXLP8NRWj38/ODjNbr43SsoXqNuAisEf1GdCxqWcdBw==}
     engines: {node: '>=14.17'}
@@ -7127,11 +7461,8 @@ packages:
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
 
-  zod@4.7.0:
-    resolution: {integrity: sha512-zfU+lGsAIx+GXunCQLufU2fNJjLfEOVv+zi69rXETHCUlo2q0K2vFF4G+7Pt1nHRFhDvkcM7rELnESVqXkAyHw==}
-
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
@@ -7328,10 +7659,10 @@ snapshots:
 
   '@braidai/lang@1.1.2': {}
 
-  '@cacheable/utils@2.5.2':
+  '@cacheable/utils@4.0.0':
     dependencies:
-      hashery: 3.0.6
-      keyv: 5.6.0
+      hashery: 4.0.0
+      keyv: 6.3.0
 
   '@cbor-extract/cbor-extract-darwin-arm64@2.2.3':
     optional: true
@@ -7806,11 +8137,11 @@ snapshots:
 
   '@keyv/serialize@1.1.1': {}
 
-  '@keyv/test-suite@2.1.2(keyv@5.6.0)':
+  '@keyv/test-suite@2.1.2(keyv@6.3.0)':
     dependencies:
       bignumber.js: 9.3.1
       json-bigint: 1.0.0
-      keyv: 5.6.0
+      keyv: 6.3.0
       timekeeper: 2.3.1
 
   '@loaderkit/resolve@1.0.6':
@@ -7849,23 +8180,23 @@ snapshots:
 
   '@mermaid-js/tiny@12.4.0': {}
 
-  '@microsoft/api-extractor-model@7.33.21(@types/node@26.6.13)':
+  '@microsoft/api-extractor-model@7.33.22(@types/node@26.6.13)':
     dependencies:
       '@microsoft/tsdoc': 0.17.1
       '@microsoft/tsdoc-config': 0.18.3
-      '@rushstack/node-core-library': 5.26.1(@types/node@26.6.13)
+      '@rushstack/node-core-library': 5.27.0(@types/node@26.6.13)
     transitivePeerDependencies:
       - '@types/node'
 
-  '@microsoft/api-extractor@7.61.3(@types/node@26.6.13)':
+  '@microsoft/api-extractor@7.61.4(@types/node@26.6.13)':
     dependencies:
-      '@microsoft/api-extractor-model': 7.33.21(@types/node@26.6.13)
+      '@microsoft/api-extractor-model': 7.33.22(@types/node@26.6.13)
       '@microsoft/tsdoc': 0.17.1
       '@microsoft/tsdoc-config': 0.18.3
-      '@rushstack/node-core-library': 5.26.1(@types/node@26.6.13)
+      '@rushstack/node-core-library': 5.27.0(@types/node@26.6.13)
       '@rushstack/rig-package': 0.7.4
-      '@rushstack/terminal': 0.24.13(@types/node@26.6.13)
-      '@rushstack/ts-command-line': 5.3.23(@types/node@26.6.13)
+      '@rushstack/terminal': 0.24.14(@types/node@26.6.13)
+      '@rushstack/ts-command-line': 5.3.24(@types/node@26.6.13)
       diff: 8.0.4
       minimatch: 11.0.9
       resolve: 1.22.14
@@ -8599,7 +8930,7 @@ snapshots:
   '@rollup/rollup-win32-x64-msvc@4.71.1':
     optional: true
 
-  '@rushstack/node-core-library@5.26.1(@types/node@26.6.13)':
+  '@rushstack/node-core-library@5.27.0(@types/node@26.6.13)':
     dependencies:
       ajv: 8.20.0
       ajv-draft-04: 1.0.0(ajv@8.20.0)
@@ -8611,7 +8942,7 @@ snapshots:
     optionalDependencies:
       '@types/node': 26.6.13
 
-  '@rushstack/problem-matcher@0.2.1(@types/node@26.6.13)':
+  '@rushstack/problem-matcher@0.2.2(@types/node@26.6.13)':
     optionalDependencies:
       '@types/node': 26.6.13
 
@@ -8620,17 +8951,17 @@ snapshots:
       jju: 1.4.0
       resolve: 1.22.14
 
-  '@rushstack/terminal@0.24.13(@types/node@26.6.13)':
+  '@rushstack/terminal@0.24.14(@types/node@26.6.13)':
     dependencies:
-      '@rushstack/node-core-library': 5.26.1(@types/node@26.6.13)
-      '@rushstack/problem-matcher': 0.2.1(@types/node@26.6.13)
+      '@rushstack/node-core-library': 5.27.0(@types/node@26.6.13)
+      '@rushstack/problem-matcher': 0.2.2(@types/node@26.6.13)
       supports-color: 8.1.1
     optionalDependencies:
       '@types/node': 26.6.13
 
-  '@rushstack/ts-command-line@5.3.23(@types/node@26.6.13)':
+  '@rushstack/ts-command-line@5.3.24(@types/node@26.6.13)':
     dependencies:
-      '@rushstack/terminal': 0.24.13(@types/node@26.6.13)
+      '@rushstack/terminal': 0.24.14(@types/node@26.6.13)
       '@types/argparse': 1.0.38
       argparse: 1.0.10
       string-argv: 0.3.2
@@ -9278,10 +9609,11 @@ snapshots:
 
   cac@7.1.1: {}
 
-  cache-manager@7.2.12:
+  cache-manager@8.0.1:
     dependencies:
-      '@cacheable/utils': 2.5.2
-      keyv: 5.6.0
+      '@cacheable/utils': 4.0.0
+      hookified: 3.3.1
+      keyv: 6.3.0
 
   call-bind-apply-helpers@1.0.2:
     dependencies:
@@ -10147,7 +10479,7 @@ snapshots:
       package-manager-detector: 1.9.0
       parse-standard-args: 0.7.0
       tinyexec: 1.3.1
-      zod: 4.7.0
+      zod: 4.7.4
 
   forwarded@0.2.0: {}
 
@@ -10233,7 +10565,7 @@ snapshots:
 
   has-symbols@1.1.0: {}
 
-  hashery@3.0.6:
+  hashery@4.0.0:
     dependencies:
       hookified: 3.3.1
 
@@ -11040,7 +11372,7 @@ snapshots:
 
   preact@10.29.8: {}
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   pretty-ms@10.0.0: {}
 
@@ -11676,6 +12008,8 @@ snapshots:
 
   typescript@5.6.1-rc: {}
 
+  typescript@5.6.2: {}
+
   typescript@6.0.3: {}
 
   typescript@7.1.2:
@@ -11970,8 +12304,6 @@ snapshots:
 
   zod@4.6.7: {}
 
-  zod@4.7.0: {}
-
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
   zwitch@2.0.4: {}

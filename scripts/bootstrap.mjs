@@ -193,7 +193,7 @@ export async function ensureNode(version) {
 export async function ensureRuntime(name) {
   const [source, version, path] = {
     bun: [`@oven/bun-${platform.replace('arm64', 'aarch64')}`, '1.5.0', 'bin/bun'],
-    deno: [`@deno/${platform}${process.platform === 'linux' ? '-glibc' : ''}`, '2.9.10', 'deno'],
+    deno: [`@deno/${platform}${process.platform === 'linux' ? '-glibc' : ''}`, '2.9.11', 'deno'],
   }[name];
   const folder = join(tools, `${name}-${version}`);
   await locked(() => existsSync(folder) || unpackPackage(`${source}@${version}`, folder));

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { binPath, ensureInstalled, ensurePnpm, environment, mustRun, root, turboPath } from './bootstrap.mjs';
+import { binPath, ensureInstalled, ensurePnpm, environment, root, turboPath } from './bootstrap.mjs';
 import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { interruptionSignal, runForeground } from './foreground.mjs';
 import { updateRootManifest } from './pack/root-manifest.mjs';
@@ -198,25 +198,6 @@ const lint = async () =>
   );
 const types = () => turbo(['types', '--output-logs=new-only', '--continue=dependencies-successful']);
 
-/**
- * Checks that each package that changed since the last release has a changeset. Before the first release, only checks the form of the
- * changesets.
- */
-function changesetStatus() {
-  const git = (...args) => spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout.trim();
-  // The commit that raises the versions has used up the changesets, and gets its tags only after this check.
-  const raised = git('log', '-1', '--format=%H', '--', '*CHANGELOG.md');
-  return run(binPath('changeset'), ['status', ...(git('tag') === '' ? [] : [`--since=${raised}`])]);
-}
-
-/** Returns the names of the packages whose versions the present changesets raise. */
-function plannedReleases() {
-  const plan = '.tools/release-plan.json';
-  mustRun(binPath('changeset'), ['status', `--output=${plan}`], root);
-  const { releases } = JSON.parse(readFileSync(join(root, plan), 'utf8'));
-  return releases.filter(({ type }) => type !== 'none').map(({ name }) => name);
-}
-
 /** Takes the place of `changeset publish`. `git-tag` tells the release workflow about the new tags. */
 async function publish(flags) {
   const { publishPackages } = await import('./pack/publish.mjs');
@@ -227,16 +208,10 @@ async function publish(flags) {
 /** Applies the changesets. Also raises each other package whose tarball changes, and updates the manifests. */
 async function version(args) {
   const { raisePeerRanges } = await import('./peer-ranges.mjs');
-  const { addCarriersChangeset, addContentsChangeset, versionsOfPackages, writeRelease } = await import(
-    './versions.mjs'
-  );
+  const { addContentsChangeset, versionsOfPackages, writeRelease } = await import('./versions.mjs');
   const first = versionsOfPackages();
   // A tarball names the versions of some other packages, so a new version can change further tarballs.
   do {
-    const before = versionsOfPackages();
-    const raised = [...before.keys()].filter((name) => before.get(name) !== first.get(name));
-    // A raised carrier may be carried too. One that an earlier round has raised needs no second version.
-    while (addCarriersChangeset([...raised, ...plannedReleases()]));
     const code = await run(binPath('changeset'), [...args, '--allow-no-changes']);
     if (code !== 0) return code;
     // A peer that this round has raised can concern a package of an earlier round.
@@ -278,7 +253,6 @@ const commands = {
   types,
   format: () => run(binPath('biome'), ['check', '--write', '--diagnostic-level=warn']),
   verify: (args) => run(process.execPath, [join(root, 'scripts/verify/main.mjs'), ...args]),
-  changesets: changesetStatus,
   accept,
   pack,
   changeset,
@@ -297,7 +271,9 @@ async function main([name, ...args]) {
     return 2;
   }
   await ensurePnpm();
-  if (!(name === 'pnpm' && args.some((arg) => managesPackages.has(arg)))) await ensureInstalled();
+  // After an edit of the catalog, the root must get the new versions before pnpm writes the lock file.
+  if (name === 'pnpm' && args.some((arg) => managesPackages.has(arg))) updateRootManifest();
+  else await ensureInstalled();
   return command(args);
 }
 

@@ -50,9 +50,6 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The check of the changesets needs the commit of the last release.
-          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 26

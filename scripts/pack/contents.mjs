@@ -1,5 +1,6 @@
 // Decides what a tarball contains, and writes its manifest. No manifest depends on a package of this project, because a package manager
 // would ask a registry for that name. See docs/decisions/0032-one-tarball-holds-the-shared-code.md.
+import { withVersions } from '../catalog.mjs';
 
 /** The entry points through which the other tarballs, and the compiler, reach the shared packages inside a tarball. */
 const bundledExports = {
@@ -165,8 +166,8 @@ export function bundleManifest({ manifest }, packages) {
     exports: Object.fromEntries(offered),
     types: exports['.']?.types,
     typesVersions: typesVersionsOf(exports),
-    dependencies: unlessEmpty(merged(carried, 'dependencies', isForeign)),
-    optionalDependencies: unlessEmpty(merged(carried, 'optionalDependencies', isForeign)),
+    dependencies: unlessEmpty(withVersions(merged(carried, 'dependencies', isForeign))),
+    optionalDependencies: unlessEmpty(withVersions(merged(carried, 'optionalDependencies', isForeign))),
     peerDependencies: unlessEmpty(merged(carried, 'peerDependencies', isForeign)),
     peerDependenciesMeta: unlessEmpty({
       ...merged(carried, 'peerDependenciesMeta', isForeign),

@@ -71,7 +71,7 @@ export const libraries = [
   },
   {
     name: 'zod',
-    versions: split('3.24.0 3.24.4 3.25.76 4.0.0 4.0.17 4.1.13 4.2.1 4.3.6 4.4.3 4.5.4 4.6.7 4.7.0 4.7.3'),
+    versions: split('3.24.0 3.24.4 3.25.76 4.0.0 4.0.17 4.1.13 4.2.1 4.3.6 4.4.3 4.5.4 4.6.7 4.7.0 4.7.4'),
     checkOf: () => ({ program: 'zod-user.mjs' }),
   },
   {
@@ -97,7 +97,7 @@ export const libraries = [
     name: 'fastify',
     versions: split(
       '4.28.1 4.29.1 5.0.0 5.1.0 5.2.2 5.3.3 5.4.0 5.5.0',
-      '5.6.2 5.7.4 5.8.5 5.9.0 5.10.0 5.11.3 5.12.10',
+      '5.6.2 5.7.4 5.8.5 5.9.0 5.10.0 5.11.3 5.12.13',
     ),
     checkOf: (version) =>
       majorOf(version) > 4
@@ -117,8 +117,8 @@ export const libraries = [
   },
   {
     name: 'cache-manager',
-    versions: split('7.2.9 7.2.12'),
-    checkOf: () => ({ program: 'cache-manager-user.mjs', beside: ['keyv@5'] }),
+    versions: split('7.2.9 7.2.12 8.0.1'),
+    checkOf: (version) => ({ program: 'cache-manager-user.mjs', beside: [majorOf(version) > 7 ? 'keyv@6' : 'keyv@5'] }),
   },
 ];
 

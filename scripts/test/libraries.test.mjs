@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { root } from '../bootstrap.mjs';
+import { catalog } from '../catalog.mjs';
 import { drivers } from '../pack/contents.mjs';
 import { libraries, majorOf, minorOf, newestOf } from './libraries.mjs';
-import { publicPackages } from './workspace.mjs';
 
 const textOf = (path) => readFileSync(join(root, path), 'utf8');
 const versionsOf = (name) => libraries.find((each) => each.name === name).versions;
@@ -24,12 +24,11 @@ test('the table of tested versions is the list', (t) => {
 });
 
 test('the tested versions of a driver span its accepted range, include the pinned one, and stand in the guide', (t) => {
-  for (const [transport, { driver }] of Object.entries(drivers)) {
+  for (const { driver } of Object.values(drivers)) {
     const [oldest, newest] = spanOf(driver);
     const range = `range: '>=${oldest} <${majorOf(newest) + 1}.0.0'`;
     assertHas(t, 'packages/paxakos/src/bus/load-adapter.ts', `'${driver}'`, range);
-    const { manifest } = publicPackages.find((each) => each.manifest.name === transport);
-    t.true(versionsOf(driver).includes(manifest.dependencies[driver]), driver);
+    t.true(versionsOf(driver).includes(catalog.get(driver)), driver);
     const cells = [`| ${oldest} to ${majorOf(newest)}.x`, `| ${oldest} to ${newest} |`];
     assertHas(t, 'docs/guides/choose-a-bus.md', `npm install ${driver}@`, ...cells);
   }
@@ -47,7 +46,7 @@ test('the reference of the stores names the oldest and the newest tested version
   }
   assertHas(t, page, `with Express ${spanOf('express').map(minorOf).join(' to ')}`);
   assertHas(t, page, `with Fastify ${spanOf('fastify').map(minorOf).join(' to ')}`);
-  assertHas(t, page, `\`cache-manager\` ${minorOf(versionsOf('cache-manager').at(-1))}`);
+  assertHas(t, page, `\`cache-manager\` ${spanOf('cache-manager').map(minorOf).join(' to ')}`);
 });
 
 test('the list skips no minor version, and contains the versions that CI tests', (t) => {

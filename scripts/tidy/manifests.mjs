@@ -1,6 +1,7 @@
-// Rules about the fields of public `package.json` files: their entry points, and what npm shows on its pages and uses for its search.
+// Rules about the fields of `package.json` files: their dependencies, their entry points, and what npm shows on its pages and uses for its search.
 import { posix } from 'node:path';
 import { isManifest } from './repo.mjs';
+import { fileRule, packageOf } from './rule.mjs';
 
 /** The keywords with which every public package begins. Each package adds at least one more. */
 const commonKeywords = ['paxakos', 'paxos', 'consensus'];
@@ -59,6 +60,17 @@ const repository = { type: 'git', url: 'git+https://git.example/a/b.git' };
 const root = ['package.json', JSON.stringify({ repository })];
 
 export const manifestRules = [
+  fileRule({
+    title: 'each package takes the versions of its dependencies from the catalog',
+    where: (path) => path === `${packageOf(path)}/package.json`,
+    *check(_path, text) {
+      const { dependencies, devDependencies, optionalDependencies } = JSON.parse(text);
+      for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies, ...optionalDependencies }))
+        if (!/^(catalog|workspace):/.test(range)) yield `: pins ${name} itself: move ${range} into pnpm-workspace.yaml`;
+    },
+    bad: [manifestOf({ devDependencies: { b: '1.0.0' } })],
+    good: [manifestOf({ dependencies: { b: 'catalog:', c: 'workspace:^' }, peerDependencies: { d: '^1.0.0' } })],
+  }),
   {
     title: 'each entry point is documented, or named internal',
     check: undocumentedEntryPoints,

@@ -59,19 +59,21 @@ const coreManifest = (change) => [
   ['packages/core/package.json', JSON.stringify({ ...sound, name: '@paxakos/core', ...change })],
 ];
 
-/** Returns the packages that the front matter of a changeset lists. */
-const changesetPackages = (text) =>
-  [...(/^---\n(.*?)\n---/s.exec(text)?.[1] ?? '').matchAll(/^['"]?([^'":]+)['"]?:/gm)].map(([, name]) => name);
+/** The front matter of a changeset may be empty, because a change need not concern any user. */
+function* changesetProblems(text, names) {
+  const [, frontMatter] = /^---\n(.*?)^---$/ms.exec(text) ?? [];
+  if (frontMatter === undefined) return yield 'has no front matter';
+  for (const line of frontMatter.split('\n').filter(Boolean)) {
+    const [, name] = /^['"]?([^'":]+)['"]?: (?:patch|minor|major)$/.exec(line) ?? [];
+    if (!names.has(name)) yield `"${line}" is not a package with patch, minor or major`;
+  }
+}
 
 function strayChangesets(files) {
   const names = new Set([...files].flatMap(([path, text]) => (isManifest(path) ? [JSON.parse(text).name] : [])));
   return [...files]
     .filter(([path]) => /^\.changeset\/(?!README)[^/]+\.md$/.test(path))
-    .flatMap(([path, text]) => {
-      const named = changesetPackages(text);
-      if (named.length === 0) return [`${path}: lists no package`];
-      return named.filter((name) => !names.has(name)).map((name) => `${path}: lists ${name}, which is not a package`);
-    });
+    .flatMap(([path, text]) => [...changesetProblems(text, names)].map((problem) => `${path}: ${problem}`));
 }
 
 const machinePath = /(?:^|[\s'"`(=:])(?:\/(?:work|farm)\/[\w.]|\/(?:home|Users)\/[a-z][\w.-]*\/|\/tmp\/[a-z_]+_jobs)/;
@@ -212,9 +214,13 @@ export const repoRules = [
     check: strayChangesets,
     bad: [
       [manifestWith({}), ['.changeset/x.md', "---\n'b': minor\n---\n\nB."]],
+      [manifestWith({}), ['.changeset/x.md', "---\n'a': tiny\n---\n\nA."]],
       [manifestWith({}), ['.changeset/x.md', 'B.']],
     ],
-    good: [[manifestWith({}), ['.changeset/x.md', "---\n'a': minor\n---\n\nA."]]],
+    good: [
+      [manifestWith({}), ['.changeset/x.md', "---\n'a': minor\n---\n\nA."]],
+      [manifestWith({}), ['.changeset/x.md', '---\n---\n']],
+    ],
   },
   fileRule({
     title: 'code has no markers of unfinished work',

@@ -47,9 +47,7 @@ const isStrict = ({ folder, files }) =>
  * @type {(mergedFolder: string) => Stage[]}
  */
 export function stagesOf(mergedFolder) {
-  const checks = ['lint', 'types', 'changesets'].map((name) =>
-    programTask(name, everything, ['scripts/dev.mjs', name]),
-  );
+  const checks = ['lint', 'types'].map((name) => programTask(name, everything, ['scripts/dev.mjs', name]));
   const quick = stepsOf(['test'], true).flatMap((step) =>
     Object.entries(runtimes).map(([name, binsOf]) =>
       testTask(`npm test of ${step.folder} on ${name}`, step, async () => ({ bins: await binsOf() })),

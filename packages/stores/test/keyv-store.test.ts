@@ -1,10 +1,10 @@
 // Goal: the store passes the suite of Keyv, and keeps namespaces apart in the cases that this suite lacks.
+import { createRequire } from 'node:module';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
 import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { Keyv } from 'keyv';
+import { Keyv } from 'keyv-5';
 import { keyvStore, type StoreMap } from '../src/index.ts';
-import { libraries } from './libraries.ts';
 import { patient, startMaps, wallClock } from './store-cluster.ts';
 
 /** The suite is written for Vitest. These are the assertions that it uses. */
@@ -34,7 +34,9 @@ const vitest = {
       await body({ expect: expectOf(t) });
     }),
 };
-for (const suite of [keyvTestSuite, keyvIteratorTests]) suite(vitest as never, Keyv, () => keyvStore(current, patient));
+// The types of the suite ask for Vitest itself, and for the newest Keyv.
+for (const suite of [keyvTestSuite, keyvIteratorTests])
+  Reflect.apply(suite, undefined, [vitest, Keyv, () => keyvStore(current, patient)]);
 
 async function listOf(keyv: Keyv): Promise<unknown[]> {
   const all = [];
@@ -107,9 +109,10 @@ test.serial('keyvStore: Keyv 5 keeps its own has, setMany and deleteMany, which 
 
 if (isVerifying)
   test.serial('keyvStore: the oldest Keyv sets, lists, deletes and clears within its namespace', async (t) => {
-    const [{ map }, { Keyv }] = [await startMaps(t), libraries.oldest()];
+    const { map } = await startMaps(t);
+    const OldestKeyv: typeof Keyv = createRequire(import.meta.url)('oldest-keyv');
     const [one, other] = ['one', 'other'].map(
-      (namespace) => new Keyv({ store: keyvStore(map, patient), namespace }),
+      (namespace) => new OldestKeyv({ store: keyvStore(map, patient), namespace }),
     ) as [Keyv, Keyv];
     await Promise.all([one.set('a', 1), one.set('b', 2, 3_600_000), other.set('a', 3)]);
     t.deepEqual([await one.delete('a'), await one.has('b'), await listOf(one)], [true, true, [['b', 2]]]);

@@ -6,10 +6,9 @@ import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import session from 'express-session';
 import fastify from 'fastify';
-import { Keyv } from 'keyv';
 
 const load = createRequire(import.meta.url);
-const newest = { express, session, rateLimit, fastify, cookie, fastifySession, Keyv };
+const newest = { express, session, rateLimit, fastify, cookie, fastifySession };
 
 export const libraries = {
   newest,
@@ -21,6 +20,5 @@ export const libraries = {
     fastify: load('oldest-fastify'),
     cookie: load('oldest-fastify-cookie'),
     fastifySession: load('oldest-fastify-session'),
-    Keyv: load('oldest-keyv'),
   }),
 };

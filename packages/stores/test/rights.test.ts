@@ -7,7 +7,7 @@ import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { clients } from '@paxakos/link';
 import test, { type ExecutionContext } from 'ava';
 import session from 'express-session';
-import { Keyv } from 'keyv';
+import { Keyv } from 'keyv-5';
 import { keyvStore, rateLimitStore, type StoreMap, sessionStore } from '../src/index.ts';
 import { patient, replacing, wallClock, warningsOf } from './store-cluster.ts';
 
@@ -43,7 +43,7 @@ async function startClient(t: ExecutionContext) {
   return { map: client.maps.one, unrestricted: node.maps.one, only };
 }
 
-/** Does what Keyv 6 does with a new store. This package has Keyv 5, for the suite of Keyv. */
+/** Does what Keyv 6 does with a new store, so that a test can call the store itself. */
 function storeOfKeyv6(map: StoreMap) {
   const store = keyvStore(map, patient);
   Reflect.get(store, 'capabilities');

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { publicPackagesOf } from '../../bootstrap.mjs';
+import { withVersions } from '../../catalog.mjs';
 import { writeBundle } from '../../pack/bundle.mjs';
 import { bundleManifest, drivers } from '../../pack/contents.mjs';
 import { inlinedIn } from '../../pack/inlined.mjs';
@@ -12,7 +13,7 @@ import { rootManifestText, wantedRootManifestText } from '../../pack/root-manife
 import { writeArchive, writeTarballs } from '../../pack/tarballs.mjs';
 import { raisePeerRanges } from '../../peer-ranges.mjs';
 import { digestsIn } from '../../releases/tarball-digests.mjs';
-import { addCarriersChangeset, addContentsChangeset, versionsOfPackages } from '../../versions.mjs';
+import { addContentsChangeset, versionsOfPackages } from '../../versions.mjs';
 import { publicPackages, run } from '../workspace.mjs';
 import { serveFolder } from './folder-registry.mjs';
 
@@ -122,10 +123,10 @@ test('addContentsChangeset: raises each tarball that differs from its release, a
   t.deepEqual(await raised(), ['program']);
 });
 
-test('bundleManifest: no tarball makes a package manager ask for a name of this project', (t) => {
+test('bundleManifest: no tarball makes a package manager ask for a name of this project, or for the catalog', (t) => {
   for (const each of publicPackages) {
     const { dependencies, optionalDependencies, peerDependencies } = bundleManifest(each, publicPackages);
-    t.notRegex(JSON.stringify([dependencies, optionalDependencies, peerDependencies]), /paxakos|workspace:/);
+    t.notRegex(JSON.stringify([dependencies, optionalDependencies, peerDependencies]), /paxakos|workspace:|catalog:/);
   }
 });
 
@@ -139,7 +140,7 @@ test('an installation from git inlines the same versions of other projects as th
     manifest.name in drivers ? [] : Object.entries(manifest.dependencies),
   );
   const foreign = Object.fromEntries(needed.filter(([, range]) => !range.startsWith('workspace:')));
-  t.like(devDependencies, foreign);
+  t.like(devDependencies, withVersions(foreign));
 });
 
 test('raisePeerRanges: a range begins at the previous release if that has what the package uses, and else at the new version', (t) => {
@@ -237,16 +238,15 @@ test('a registry: npm refuses an old plugin with a new core or paxakos, and a pl
       t.is(await outcomeOf(`${holder}@${version}`, plugin), outcome, `${holder} ${version}, plugin ${plugin}`);
 });
 
-test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {
+test('addContentsChangeset: raises a tarball that carries a changed package, but not for a file that it leaves out', async (t) => {
   const workspace = workspaceOf(t);
+  const change = (path, text) => writeFileSync(join(workspace, 'packages', path), text);
+  await writeTarballs(join(workspace, 'released'), ['@paxakos/tool'], { workspace });
+  const released = digestsIn(join(workspace, 'released'));
   mkdirSync(join(workspace, '.changeset'));
-  const raisedWith = (...released) =>
-    addCarriersChangeset(released, workspace)
-      ? readFileSync(join(workspace, `.changeset/carriers-${released.length}.md`), 'utf8').match(
-          /(?<=^').*(?=': patch)/gm,
-        )
-      : [];
-  t.deepEqual(raisedWith('@paxakos/core'), ['paxakos']);
-  t.deepEqual(raisedWith('@paxakos/core', '@paxakos/cron'), ['paxakos', '@paxakos/tool']);
-  t.deepEqual(raisedWith('@paxakos/core', 'paxakos', '@paxakos/program'), []);
+  change('cron/README.md', 'more');
+  t.false(await addContentsChangeset(workspace, released));
+  change('cron/dist/index.js', `${importsCore}export const added = 1;\n`);
+  t.true(await addContentsChangeset(workspace, released));
+  t.regex(readFileSync(join(workspace, '.changeset/contents.md'), 'utf8'), /^---\n'@paxakos\/tool': patch\n---/);
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import test from 'ava';
 import { environment } from '../../bootstrap.mjs';
+import { rootManifestText } from '../../pack/root-manifest.mjs';
 
 const wrapper = (child) => `
   import { runForeground } from ${JSON.stringify(new URL('../../foreground.mjs', import.meta.url).href)};
@@ -68,7 +69,8 @@ function endlessWorkspace(t) {
   const write = (name, value) =>
     writeFileSync(join(folder, name), typeof value === 'string' ? value : JSON.stringify(value));
   mkdirSync(join(folder, 'packages/a'), { recursive: true });
-  write('package.json', { name: 'root', private: true, packageManager: 'pnpm@12.21.0' });
+  const { packageManager } = JSON.parse(rootManifestText());
+  write('package.json', { name: 'root', private: true, packageManager });
   write('pnpm-workspace.yaml', "packages: ['packages/*']\npmOnFail: ignore\n");
   write('pnpm-lock.yaml', "lockfileVersion: '9.0'\nimporters:\n  .: {}\n  packages/a: {}\n");
   write('turbo.json', { tasks: { test: { cache: false } } });

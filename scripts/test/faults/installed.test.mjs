@@ -26,6 +26,7 @@ import {
   UserProject,
   userEnvironment,
 } from './user-project.mjs';
+import { pinned } from './user-tools.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-installed-'));
 const proxy = await localRegistry();
@@ -278,8 +279,7 @@ test.serial(
 
 /** This project has the test runners, and a copy of the `paxakos` in `application`. */
 const runners = projectOf('pnpm', 'runners');
-const runnerVersions =
-  'jest@30.5.2 @types/jest@30.0.0 @types/node@26.6.13 ts-jest@29.4.15 typescript@5.9.3 vitest@4.1.12';
+const runnerVersions = pinned('jest', '@types/jest', '@types/node', 'ts-jest', 'typescript', 'vite', 'vitest');
 
 /** Runs test files with a runner. Fails unless `count` tests pass. */
 async function runTests(t, command, count, fake = 'never') {

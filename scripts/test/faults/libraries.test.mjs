@@ -9,6 +9,7 @@ import { dataFolder, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
+import { catalog } from '../../catalog.mjs';
 import { libraries, majorOf, minorOf, newestOf } from '../libraries.mjs';
 import { link } from '../pack-packages.mjs';
 import { publicPackages, succeeds } from '../workspace.mjs';
@@ -95,11 +96,11 @@ for (const library of libraries) {
   const { name, versions: listed, checkOf } = library;
   const versions = versionsOf(library);
   // The version that a transport pins has all its tests anyway.
-  const pinned = publicPackages.map(({ manifest }) => manifest.dependencies?.[name]).find(Boolean);
+  const isDriver = publicPackages.some(({ manifest }) => name in (manifest.dependencies ?? {}));
 
   for (const [at, version] of versions.entries()) {
     const isEnd = version === listed[0] || majorOf(version) !== majorOf(versions[at + 1] ?? '');
-    const isWhole = (isVerifying || wantsNewest) && isEnd && pinned !== undefined && version !== pinned;
+    const isWhole = (isVerifying || wantsNewest) && isEnd && isDriver && version !== catalog.get(name);
     const check = { ...checkOf(version), ...(isWhole && { files: undefined, titles: undefined }) };
     const run = async (t) => {
       if (!listed.map(minorOf).includes(minorOf(version))) t.log(`add ${version} to scripts/test/libraries.mjs`);

@@ -22,6 +22,7 @@ import { vendorFolder } from '../packed-once.mjs';
 import { succeeds } from '../workspace.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { readmeCommands, userEnvironment } from './user-project.mjs';
+import { pinned } from './user-tools.mjs';
 
 const guide = 'docs/guides/nextjs.md';
 const [scratch, registry] = [mkdtempSync(join(tmpdir(), 'paxakos-next-')), await localRegistry()];
@@ -45,7 +46,7 @@ const shell = (t, line) => succeeds(t, 'sh', ['-c', line], { cwd, env });
 
 test.before(async (t) => {
   for (const [path, text] of Object.entries({ ...files, 'app/layout.js': layout })) write(path, text);
-  const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz next@16.5.3 react@19.3.1 react-dom@19.3.1`;
+  const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz ${pinned('next', 'react', 'react-dom')}`;
   await shell(t, `npm install --prefix=. --ignore-scripts --no-audit ${packages}`);
 });
 test.after.always('clean up', () => {

@@ -79,10 +79,17 @@ skipUnless(
   'all changesets applied',
   test,
 )('each released version still has the content of its release', (t) => {
-  t.deepEqual(changedTarballs(vendor), [], 'Add a changeset, or run `npm run changeset -- version`');
+  t.deepEqual(
+    changedTarballs(vendor),
+    [],
+    'Add a changeset. If no user must read one, run `npm run changeset -- --empty`',
+  );
 });
 
-const compilers = cases([['7', binPath('tsc')]], [['5.4', join(root, 'scripts/node_modules/typescript-5.4/bin/tsc')]]);
+const compilers = cases(
+  [['7', binPath('tsc')]],
+  [['oldest', join(root, 'scripts/node_modules/oldest-typescript/bin/tsc')]],
+);
 for (const [version, compiler] of compilers)
   test(`TypeScript ${version}: a CommonJS project with the module node16 imports every entry point`, async (t) => {
     const cwd = join(scratch, `node16-${version}`);
@@ -105,9 +112,7 @@ for (const [version, compiler] of compilers)
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
     const options =
       '--strict --declaration --module node16 --target es2022 --types node --lib es2023,esnext.disposable';
-    // The declarations of other projects need a newer compiler than 5.4.
-    const lenience = version === '5.4' ? ['--skipLibCheck'] : [];
-    await succeeds(t, compiler, [...options.split(' '), ...lenience, 'main.mts'], { cwd });
+    await succeeds(t, compiler, [...options.split(' '), 'main.mts'], { cwd });
     t.is(await succeeds(t, process.execPath, ['main.mjs'], { cwd }), 'true\n');
   });
 

@@ -12,6 +12,7 @@ import { installWorkingTree } from '../upgrade/install-working-tree.mjs';
 import { firstProgram } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { UserProject, userEnvironment } from './user-project.mjs';
+import { pinned } from './user-tools.mjs';
 
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'paxakos-tools-')));
 const proxy = await localRegistry();
@@ -40,12 +41,7 @@ if (task === 'crash') process.kill(process.pid, 'SIGKILL');
 await started.stop();`;
 
 test.before('the tools can be installed', async (t) => {
-  await project.run(
-    t,
-    'npm init -y',
-    'pnpm add --ignore-scripts jest@30.5.2 nodemon@3.1.15 prettier@3.10.3',
-    'git init',
-  );
+  await project.run(t, 'npm init -y', `pnpm add --ignore-scripts ${pinned('jest', 'nodemon', 'prettier')}`, 'git init');
   await installWorkingTree(project.folder);
   project.write('package.json', '{ "name": "shop", "version": "1.0.0", "type": "module" }');
   project.write('.gitignore', 'node_modules\n');

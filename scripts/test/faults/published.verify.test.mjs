@@ -16,6 +16,7 @@ import { publicPackages, run, succeeds } from '../workspace.mjs';
 import { firstProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { filesIn, installedBytesMax, UserProject, userEnvironment } from './user-project.mjs';
+import { pinned } from './user-tools.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-published-'));
 const host = `127.0.0.1:${await freePort()}`;
@@ -37,7 +38,7 @@ const codeIn = (home) =>
 let verdaccio;
 
 test.before('Verdaccio starts', async (t) => {
-  await tools.run(t, 'npm init -y', 'pnpm add --ignore-scripts verdaccio@6.8.0 jest@30.5.2');
+  await tools.run(t, 'npm init -y', `pnpm add --ignore-scripts ${pinned('verdaccio', 'jest')}`);
   const packages = { '**': { access: '$all', publish: '$all' } };
   const log = { type: 'stdout', level: 'info' };
   tools.write(

@@ -1,7 +1,7 @@
 // Finds the named types of all values that a program can get from `paxakos`: results, properties, and the arguments of its callbacks.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript-5.4';
+import ts from 'oldest-typescript';
 
 /** `ReturnType` replaces each type parameter by its constraint, so the node has the APIs of all options, also of future ones. */
 const roots = `import * as paxakos from 'paxakos';

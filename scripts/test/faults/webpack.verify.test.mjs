@@ -7,6 +7,7 @@ import { vendorFolder } from '../packed-once.mjs';
 import { succeeds } from '../workspace.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { userEnvironment } from './user-project.mjs';
+import { pinned } from './user-tools.mjs';
 
 const registry = await localRegistry();
 test.after.always('clean up', () => registry.close());
@@ -34,7 +35,7 @@ test('webpack: a bundle runs a state, loads the installed drivers, and names a m
   const cwd = dataFolder(t);
   const env = userEnvironment(dataFolder(t), registry);
   const shell = (line) => succeeds(t, 'sh', ['-c', line], { cwd, env });
-  const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz webpack@5.114.5 webpack-cli@8.0.0 ioredis@6.2.0 zeromq@6.8.0`;
+  const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz ${pinned('webpack', 'webpack-cli', 'ioredis', 'zeromq')}`;
   writeFileSync(join(cwd, 'member.mjs'), member);
   writeFileSync(join(cwd, 'program.mjs'), program);
   await shell(`npm install --prefix=. --ignore-scripts --no-audit ${packages}`);
