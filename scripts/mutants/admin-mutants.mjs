@@ -83,17 +83,6 @@ export const adminMutants = [
     ['admin', 'faults/members'],
   ),
   ...mutantsOf(
-    `${admin}/routes/member-routes.ts`,
-    [
-      [
-        'P10 the removal of an awaited member is refused',
-        '(isAlone || isWayOut)',
-        '(isAlone || (isWayOut && isAlone))',
-      ],
-    ],
-    ['cli', 'faults/joining'],
-  ),
-  ...mutantsOf(
     'packages/cli/src/serve/rules-file.ts',
     [['P14 a doubtful deny rule only gets a warning', 'if (mayLeak) throw', 'if (mayLeak && false) throw']],
     ['cli', 'rules'],

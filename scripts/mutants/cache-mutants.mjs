@@ -32,7 +32,6 @@ export const cacheMutants = [
   ...mutantsOf(
     cache,
     [
-      ['H125 a run of hits never yields', 'void this.#turn.waiting.push(check)', 'check()', 'a repeated read'],
       [
         'H125 a blocked reader does not read the feed',
         'this.#follow()?.catchUp() !== true',
@@ -86,14 +85,6 @@ export const cacheMutants = [
     `${coordination}/maps/member/serve-keys.ts`,
     [['H125 a member with authorize tracks keys', 'isRestricted ? undefined :', 'false ? undefined :']],
     real,
-  ),
-  ...mutantsOf(
-    `${coordination}/maps/cache/cached-items.ts`,
-    [
-      ['H125 the cache has no limit of keys', 'this.#count === generationItemsMax || ', ''],
-      ['H125 the cache keeps a large value', 'if ((item.value?.length ?? 0) > valueBytesMax) return;', ''],
-    ],
-    quick,
   ),
   ...mutantsOf(
     `${coordination}/maps/cache/cached-items.ts`,

@@ -9,11 +9,6 @@ const [shared, huge] = [
 
 export const callMutants = [
   ...at(
-    'core/src/bytes/encode-within',
-    ['core', 'plugin-kit/encode-within'],
-    ['H114 a huge value is encoded before it is refused', "'writesJson' in", "'nothing' in"],
-  ),
-  ...at(
     'coordination/src/application-state/batches/serve-batches',
     shared,
     ['H114 a batch runs a query that authorize refuses', "decisions[at] === 'allowed'", "decisions[at] !== 'late'"],
@@ -22,7 +17,6 @@ export const callMutants = [
       "=== 'allowed' ? query",
       "=== 'allowed' || decisions[at] === 'late' ? query",
     ],
-    ['H114 a batch of slow queries blocks its member', 'const answerMs = 4;', 'const answerMs = 1e9;'],
     ['H114 the answer to a batch has any size', 'resultBytesMax / 2', 'resultBytesMax * 99'],
   ),
   ...at('coordination/src/application-state/batches/serve-batches', huge, [

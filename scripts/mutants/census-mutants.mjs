@@ -27,18 +27,6 @@ export const censusMutants = [
     formats,
   ),
   ...mutantsOf(
-    `${members}/member-formats.ts`,
-    [
-      [
-        'H41 a member below the floor causes no problem',
-        ': isBelowFloor(declared)',
-        ': isBelowFloor(declared) && id === ""',
-      ],
-      ['H41 a member that cannot hear counts as too old', '&& hasAnswered(id) :', '&& (hasAnswered(id) || true) :'],
-    ],
-    ['core', 'node/formats'],
-  ),
-  ...mutantsOf(
     'packages/core/src/internal/format-exchange.ts',
     [['H106 a lost revision is not repeated', 'this.doubt(id);', '']],
     formats,

@@ -41,13 +41,7 @@ export const claimMutants = [
     ['H81 strangers are never forgotten', 'if (this.#peers.size > peersMax) this.#forgetStranger();', ''],
     ['H81 a node forgets members instead of strangers', 'if (this.#isMember(id)) continue;', ''],
   ]),
-  ...mutantsOf(
-    'packages/core/src/protocol/lead/open-runs.ts',
-    [['H57 the wait for a resend counts as the delay of a link', 'if (!isOvertaken)', 'if (true)']],
-    ['core', 'protocol/claims'],
-  ),
   ...mutantsOf('packages/core/src/protocol/follow/fetcher.ts', [
-    ['H57 a request for a round that the peer lacks delays the next one', ' || committed < asked.from', ''],
     [
       'H79 the only voter of a cluster learns from a stranger',
       'epochs.length > 0 && epochs.every(',

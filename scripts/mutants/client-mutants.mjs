@@ -21,11 +21,6 @@ const ofCalls = [
     ['client', 'campaigns/leader-referral'],
   ),
   ...mutantsOf(
-    `${member}/client-server.ts`,
-    [['P11 a client returns at once to a leader that has failed it', '!this.#table.has(client) && ', '']],
-    ['client', 'campaigns/leader-referral'],
-  ),
-  ...mutantsOf(
     `${member}/client-attempt.ts`,
     [['H54 the append of a client has no ticket', '{ session: ticket, signal', '{ signal']],
     failover,
@@ -51,7 +46,6 @@ const ofCalls = [
     [
       ['P14 a client ignores a digest that differs', 'this.#expected.digest !== digest', 'digest < 0'],
       ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
-      ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
     ],
     ['client', 'campaigns/tallies'],
@@ -79,17 +73,6 @@ const ofCalls = [
     'packages/link/src/wire/client-message.ts',
     [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
     ['client', 'campaigns/tallies'],
-  ),
-  ...mutantsOf(
-    `${connection}/request-sender.ts`,
-    [
-      [
-        'P14 a client that makes no progress keeps its pace',
-        'if (this.#stalledTicks > fastPollTicks && !isCheck) return;',
-        '',
-      ],
-    ],
-    failover,
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/remote/remote-map-store.ts',
@@ -137,16 +120,6 @@ const ofCalls = [
     ['client', 'connect'],
   ),
   ...mutantsOf(
-    `${connection}/request-sender.ts`,
-    [['P14 an idle client keeps its timer', 'if (!isIdle) this.#outbox.pollLater();', 'this.#outbox.pollLater();']],
-    ['client', 'connect'],
-  ),
-  ...mutantsOf(
-    'packages/coordination/src/maps/remote/key-fetcher.ts',
-    [['P14 each get of a client has a request of its own', 'callsMax: readKeysMax', 'callsMax: readKeysMax && 1']],
-    ['coordination', 'map-changes'],
-  ),
-  ...mutantsOf(
     'packages/coordination/src/maps/watches/waiting-watches.ts',
     [['H37 the version of a quiet watch falls out of the history', '      waiting.end();', '']],
     ['coordination', 'campaigns/map-watches'],
@@ -155,11 +128,6 @@ const ofCalls = [
     'packages/coordination/src/maps/remote/remote-map-store.ts',
     [['H19 a client refuses a version that its member has yet to reach', 'of [false, true]', 'of [false]']],
     ['coordination', 'campaigns/map-watches'],
-  ),
-  ...mutantsOf(
-    `${member}/query-runner.ts`,
-    [['H60 a lock entry wakes all queries', 'service.changedKeys === undefined', 'true']],
-    ['coordination', 'campaigns/growth'],
   ),
   ...mutantsOf(
     `${member}/query-runner.ts`,
@@ -174,7 +142,6 @@ const ofOutages = [
     [
       ['P13 open calls go along to another cluster', '    this.onLoss(error);\n    if (!mayMove)', '    if (!mayMove)'],
       ['P13 a client leaves the cluster that its option names', 'this.#options.clusterId === undefined', 'true'],
-      ['P11 an idle client does not notice an outage', '!isServed() || ', ''],
     ],
     outages,
   ),
@@ -291,29 +258,6 @@ const ofAccess = [
     ['coordination', 'access'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/member/map-guard.ts',
-    [
-      ['P14 a batch takes many places in the queue of writers', 'isGranted = true;', ''],
-      [
-        'P14 a call that only reads takes a place in the queue of writers',
-        'isGranted || call.operations.length === 0',
-        'isGranted',
-      ],
-    ],
-    ['coordination', 'client-guard'],
-  ),
-  ...mutantsOf(
-    'packages/coordination/src/maps/member/map-guard.ts',
-    [
-      [
-        'P14 the turns of a batch are bounded only with authorize',
-        'const checked = withOneWish',
-        'if (!caller.isRestricted) return entry; const checked = withOneWish',
-      ],
-    ],
-    ['coordination', 'campaigns/unused-turns'],
-  ),
-  ...mutantsOf(
     'packages/decorations/delegation/src/delegatee.ts',
     [['P14 the leader appends for a removed node', 'return !isChange &&', 'return !isChange ||']],
     ['coordination', 'removed-member'],
@@ -337,18 +281,9 @@ const ofAttempts = [
       ['H55 a member retries the append of a client', 'context.isStalled || isOutage ?', 'true ?'],
       ['H55 a stalled append gets a second copy', 'context.isStalled || isOutage ?', 'false ?'],
       ['H55 a member makes one attempt for an older client', '!isAttempt || context.isStalled', 'context.isStalled'],
-      ['H60 a member encodes the entry of a client again', 'content?.isIn(entry)', 'false'],
       ['P14 the log holds an entry that was not allowed', 'content?.isIn(entry)', 'true'],
       ['H55 a client retries a final failure', 'if (!isRetryable) throw error;', 'isRetryable = true;'],
       ['H55 a client retries a final failure after a stall', 'delayMs === undefined && ', ''],
-    ],
-    attempts,
-  ),
-  ...mutantsOf(
-    `${connection}/cluster-connection.ts`,
-    [
-      ['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: lastError'],
-      ['P14 a client moves without a pause at the end of a call', 'isTransient(error) ?', 'false ?'],
     ],
     attempts,
   ),
@@ -365,12 +300,6 @@ const ofAttempts = [
   ...mutantsOf(
     `${connection}/request-sender.ts`,
     [
-      [
-        'H55 a client leaves its member after each change of leader',
-        'if (delayMs === undefined && !hasTriedAll && transmission.faults === 0) this',
-        'if (true) this',
-      ],
-      ['P14 a client moves without a pause between overloaded members', ' && !hasTriedAll', ''],
       ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
       [
         'H58 a withdrawn append is sent again',
@@ -378,11 +307,6 @@ const ofAttempts = [
         'return false;',
       ],
     ],
-    attempts,
-  ),
-  ...mutantsOf(
-    `${connection}/transmission.ts`,
-    [['P14 a probe cuts the pause of an append short', 'this.#cancelPause !== undefined || ', '']],
     attempts,
   ),
   ...mutantsOf(

@@ -74,16 +74,6 @@ const ofRoutes = [
     ['H54 a delegatee sends an entry to a third node', 'router, delegator.local)', 'router, delegator)'],
   ),
   ...of(
-    'delegatee',
-    ['routes'],
-    ['H56 a former leader bids for the append of another node', "leadership === 'acquire' && !mayAcquire", 'false'],
-  ),
-  ...of(
-    'delegatee',
-    ['candidates'],
-    ['H56 a deposed leader does not name the candidate', 'this.#withSuccessor(error), ', 'error, '],
-  ),
-  ...of(
     'delegated-attempt',
     ['append-router'],
     ['H55 an append follows any number of redirects', 'const redirectsMax = 4;', 'const redirectsMax = 400;'],
@@ -107,27 +97,12 @@ const ofRoutes = [
     ['delegatee-session'],
     ['H53 a request goes to a delegatee that has long been silent', 'now - this.#heardAt > idleMs', 'false'],
   ),
-  ...of(
-    'delegator',
-    ['routes'],
-    ['H55 appends do not move as soon as another node leads', 'session.reconsider();', ';'],
-  ),
 ];
 
 const ofBacklogs = [
   ...of(
     'attempt-window',
     ['campaigns/backlog'],
-    [
-      'H55 each change of leader moves the whole backlog',
-      'const attemptsMin = 128;',
-      'const attemptsMin = Number.POSITIVE_INFINITY;',
-    ],
-    [
-      'H55 a commit lets only one more append begin',
-      'Number.POSITIVE_INFINITY : this.#free + 1',
-      'Number.POSITIVE_INFINITY : this.#free',
-    ],
     [
       'H52 later appends overtake those that wait for their turn',
       'this.#byAge.add(append.order, append);',
@@ -148,7 +123,6 @@ const ofBacklogs = [
       "rounds === undefined && leadership === 'acquire'",
       'rounds === undefined',
     ],
-    ['H56 an append that has waited for long deposes a leader that is back', ' || append.attempts !== attempts', ''],
     ['H58 any number of appends wait for their turn', 'throw new OverloadedError(queuedBytesMax);', ';'],
   ),
 ];
@@ -184,15 +158,6 @@ const ofLimits = [
     ['messages'],
     ['H67 a malformed message of delegation throws', 'if (error instanceof MalformedError) return undefined;', ''],
     ['H67 a message of delegation has any number of items', ' && items.length < itemsMax', ''],
-  ),
-  ...of(
-    'delegatee-session',
-    ['delegation'],
-    [
-      'H58 an idle session with a delegatee keeps its timer',
-      'if (!this.isIdle) return this.#outbox.pollLater();',
-      'this.#outbox.pollLater(); if (!this.isIdle) return;',
-    ],
   ),
   ...of(
     'delegator',

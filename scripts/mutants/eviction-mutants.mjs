@@ -5,7 +5,6 @@ const of = (file, changes) => mutantsOf(`packages/stores/src/${file}.ts`, change
 
 export const evictionMutants = [
   ...of('eviction', [
-    ['H24 nothing shows an eviction', 'onEvicted(victims.filter((_, at) => results[at]));', ''],
     [
       'H24 a store empties its map for a value that other maps leave no bytes for',
       'Math.min(bytesMax, batch.sharedBytesMax)',

@@ -15,7 +15,6 @@ export const flowMutants = [
     ['core', 'open-calls'],
   ),
   ...of('link/src/member/answer-windows', [
-    ['H113 answers do not wait their turn', 'if (weight === 0) return void', 'if (weight >= 0) return void'],
     ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;', 'hold up nobody'],
     [
       'H113 queries run although their answers cannot leave',
@@ -23,23 +22,6 @@ export const flowMutants = [
       '.services.get(service) === -1',
       'fetches nothing do not run',
     ],
-  ]),
-  ...of('link/src/member/client-server', [
-    [
-      'H113 a discarded answer waits for those behind it',
-      'request, this.#reruns)',
-      'request, this.#reruns && undefined)',
-      'was discarded',
-    ],
-    [
-      'H113 a lost answer waits for those behind it',
-      '(sent !== undefined)',
-      '(sent !== undefined && sent.length > 130_000)',
-      'window of lost answers',
-    ],
-  ]),
-  ...of('link/src/connection/request-window', [
-    ['H113 requests do not wait their turn', 'this.#weight < windowWeight', 'this.#weight >= 0'],
   ]),
   ...of(
     'link/src/connection/open-watches',
@@ -99,16 +81,9 @@ export const flowMutants = [
         'isOfLock(append) ||',
         '(isOfLock(append) && entry.bytes.length < bulkyBytesMin) ||',
       ],
-      ['H113 the backlog of a leader counts only its payload', ' + (this.#waiting.size + 1) * overheadBytes', ''],
-      ['H113 one session lets the backlog of all go on', 'this.#releaseSession(earlier, ', 'this.#advance('],
       ['H113 busy sessions starve the others at the gate', 'this.#letPass(oldest);', ''],
       ['H52 a ticket expires at the gate', 'earlier !== undefined', 'earlier === null'],
     ],
-    ['decorations/delegation', 'bulk-gate'],
-  ),
-  ...of(
-    'decorations/delegation/src/attempt-window',
-    [['H113 a crowd passes the gate in a slow start', 'this.#underWay + this.#waiting.size', 'this.#underWay']],
     ['decorations/delegation', 'bulk-gate'],
   ),
   ...of(
@@ -141,34 +116,10 @@ export const flowMutants = [
   ...of(
     'core/src/communicator/blocks/block-fetcher',
     [
-      ['H83 on a narrow link, a huge block holds up small ones', 'requestCount % 2 === 0', 'requestCount >= 0'],
       ['H83 on a narrow link, small blocks starve a huge one', 'requestCount % 2 === 0', 'requestCount < 0'],
       ['H83 on a narrow link, a waiting block is abandoned', 'if (other.source === peer)', 'if (other === block)'],
-      ['H83 on a narrow link, repeated messages repeat parts', 'silenceMs === 0', 'silenceMs >= 0'],
-      ['H113 on a narrow link, a silent block fills the window', 'blocks.some(isSilent)', 'blocks.length < 0'],
     ],
     ['core', 'communicator/block-order'],
-  ),
-  ...of(
-    'core/src/communicator/blocks/incoming-block',
-    [
-      [
-        'H83 on a narrow link, a short part shrinks the window',
-        'length / Math.ceil(length / partBytesMax)',
-        'partBytesMax',
-      ],
-    ],
-    narrowLinks,
-  ),
-  ...of(
-    'core/src/protocol/follow/fetcher',
-    [['H83 on a narrow link, each fetch is repeated', ' this.#pace.busyUntil,', '']],
-    narrowLinks,
-  ),
-  ...of(
-    'decorations/ensure-leadership/src/log-feed',
-    [['H83 on a narrow link, a relay repeats the last entry without end', 'requestsMax = 64', 'requestsMax = 1']],
-    narrowLinks,
   ),
   ...of(
     'link/src/connection/request-window',

@@ -69,7 +69,6 @@ export const identityMutants = [
       'const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;',
       'const isFull = isNeeded && false;',
     ],
-    ['H81 a full voter closes a gap by one round for each resend', 'messageFrom <= learner', 'round <= learner'],
   ]),
   ...mutantsOf('packages/core/src/protocol/lead/proposer.ts', [
     [

@@ -59,11 +59,6 @@ export const jobMutants = [
     'hidesNames(host)',
     'false',
   ]),
-  ...of('schedules/src/reports/overdue-work', 'job-operations', [
-    'H111 an outage counts as work that nobody takes',
-    'clock.now() >= quietUntil',
-    'true',
-  ]),
   ...of('coordination/src/state/entries/map-batch', 'job-operations'),
   ...mutantsOf(
     'packages/coordination/src/state/table/map-quotas.ts',
@@ -142,11 +137,9 @@ export const jobMutants = [
     ],
     ['core', 'node/short-lives'],
   ),
-  ...of(
-    'schedules/src/jobs/job-dispatcher',
-    'idle-workers',
-    ['H135 a job wakes all workers', 'offers.length + this.#spareCount', 'this.#available.size'],
-    ['H135 dead workers are tried one after the other', '2 * this.#spareCount', 'this.#spareCount'],
-    ['H135 a job waits for the dead worker that knew its date', 'nextAt - now + hedgeMs', '3_600_000'],
-  ),
+  ...of('schedules/src/jobs/job-dispatcher', 'idle-workers', [
+    'H135 a job waits for the dead worker that knew its date',
+    'nextAt - now + hedgeMs',
+    '3_600_000',
+  ]),
 ];

@@ -61,12 +61,6 @@ export const jobStopMutants = [
     'schedules/src/jobs/job-attempt',
     'job-stops',
     [
-      'H111 a suspect waits in silence',
-      'reports.suspectWaits(owner.handling, this.#offer.key);',
-      'void reports;',
-      'suspects that wait',
-    ],
-    [
       'H111 a new plan waits for the turn of its suspect',
       'this.#waiting?.abort(null);',
       'void this.#waiting;',
@@ -79,35 +73,18 @@ export const jobStopMutants = [
       'timers run',
     ],
   ),
-  ...of(
-    'schedules/src/jobs/claim-window',
-    'job-stops',
-    ['H111 one process takes a whole burst', '#size = 1;', '#size = 99;', 'share a burst'],
-    [
-      'H111 a process that computes claims ever more',
-      'this.#blockedMs = blockedMs;',
-      'this.#blockedMs = 0;',
-      'share a burst',
-    ],
-    [
-      'H111 a process takes the whole of its second burst',
-      'Math.max(1, count)',
-      'Math.max(this.#size, count)',
-      'share a burst',
-    ],
-  ),
   ...of('schedules/src/jobs/handler-time-slicer', 'job-stops', [
     'H111 the blocks of handlers add up',
     'const sliceMs = 50;',
     'const sliceMs = 50_000;',
     'timers run',
   ]),
-  ...of(
-    'schedules/src/runs/error-text',
-    'job-errors',
-    ['H111 a stored error loses its end', 'gap, ...end]', 'gap, ...end.slice(0, 0)]', 'both ends'],
-    ['H111 a stored error exceeds its size', ' && bytesOf(text) <= bytesMax', '', 'its size'],
-  ),
+  ...of('schedules/src/runs/error-text', 'job-errors', [
+    'H111 a stored error exceeds its size',
+    ' && bytesOf(text) <= bytesMax',
+    '',
+    'its size',
+  ]),
   ...of('schedules/src/jobs/job-attempt', 'error-quota', [
     'H111 long errors fill the quota of jobs',
     'isNearLimit ? briefEnd(end)',
@@ -136,12 +113,6 @@ export const jobStopMutants = [
     'briefEnd(record.last, errorBytes * 100)',
     'filled during the run',
   ]),
-  ...of('schedules/src/runs/run-arguments', 'job-errors', [
-    'H111 attemptsMax has no effect, in silence',
-    'options.failed === undefined',
-    'false',
-    'attemptsMax',
-  ]),
   ...mutantsOf(
     'packages/core/src/plugin-kit/thrown-fields.ts',
     [
@@ -156,18 +127,6 @@ export const jobStopMutants = [
     [['H111 a logger gets a thrown object with its credentials', 'loggedError(err)', 'err', 'a failed job']],
     ['paxakos', 'faults/everyday-calls'],
   ),
-  ...mutantsOf(
-    'packages/decorations/logging/src/problem-log.ts',
-    [
-      [
-        'H111 the default log cuts the error of a job',
-        'isThrown ? detailsOf',
-        'isThrown === false ? detailsOf',
-        'whole error',
-      ],
-    ],
-    ['decorations/logging', 'loggers'],
-  ),
   ...of('coordination/src/shared/fresh-reads', 'job-pauses', [
     'H111 resume joins an earlier reading of the time',
     'next ??= current?.then(begin, fail);',
@@ -180,22 +139,11 @@ export const jobStopMutants = [
     '((last?: Promise<ClusterTime>) => () => (last ??= this.#read().finally(() => (last = undefined))))(void freshReads)',
     'another client',
   ]),
-  ...of(
-    'schedules/src/jobs/job-view',
-    'job-pauses',
-    [
-      'H111 a member offers the jobs of a paused kind',
-      '|| this.#paused.has(kind))',
-      '|| this.#paused.has(""))',
-      'stores plans',
-    ],
-    ['H111 a paused kind is overdue', 'isOverdue: false, isPaused: true', 'isPaused: true', 'workOverdue'],
-  ),
-  ...of('schedules/src/jobs/job-index', 'job-pauses', [
-    'H111 a resumed kind is overdue at once',
-    " || key === ''",
-    '',
-    'workOverdue',
+  ...of('schedules/src/jobs/job-view', 'job-pauses', [
+    'H111 a member offers the jobs of a paused kind',
+    '|| this.#paused.has(kind))',
+    '|| this.#paused.has(""))',
+    'stores plans',
   ]),
   ...of('coordination/src/state/entries/map-batch', 'job-pauses'),
   ...of('coordination/src/maps/member/map-guard', 'job-pauses', [

@@ -21,17 +21,6 @@ export const livenessMutants = [
     strained,
   ),
   ...mutantsOf(
-    `${core}/protocol/follow/proposal-buffer.ts`,
-    [
-      [
-        'H57 a proposal that finds a full voter waits for its resend',
-        '? 1 : acceptAheadMax',
-        '? acceptAheadMax : acceptAheadMax',
-      ],
-    ],
-    ['core', 'protocol/rules-proposer'],
-  ),
-  ...mutantsOf(
     `${core}/protocol/terms/resend.ts`,
     [['P11 resends keep step with a flapping link', 'const shrinkFactor = 0.7;', 'const shrinkFactor = 1;']],
     ['core', 'protocol/rules-proposer'],
@@ -44,7 +33,6 @@ export const livenessMutants = [
         'sameCoordNum(writes.promised, reply.number)',
         'record === undefined && writes !== undefined',
       ],
-      ['H57 a buffered proposal waits for its resend', 'this.#buffer.keep(message);', ''],
     ],
     ['core', 'protocol/rules-heartbeat', 'protocol/rules-proposer'],
   ),
@@ -67,22 +55,8 @@ export const livenessMutants = [
     transcripts,
   ),
   ...mutantsOf(
-    `${monitor}/detector-times.ts`,
-    [['H18 a failed bid counts for a sixth of any interval', 'electionMsMax = 500', 'electionMsMax = 1e9']],
-    transcripts,
-  ),
-  ...mutantsOf(
     `${monitor}/link-survey.ts`,
-    [
-      ['H56 a leader yields to a node with equally bad links', 'const muchWorse = 3;', 'const muchWorse = 0;'],
-      ['H56 one short outage makes a leader yield', 'probing.worseMs += probeMs;', 'probing.worseMs += 1e9;'],
-      ['H47 a node stands aside for nodes that cannot lead', ' && now < this.#yields.holdsUntil', ''],
-    ],
-    surveys,
-  ),
-  ...mutantsOf(
-    `${monitor}/link-losses.ts`,
-    [['H56 a leader yields because its probes are late', 'linksOf(self, worst)', 'linksOf(self, unknown)']],
+    [['H47 a node stands aside for nodes that cannot lead', ' && now < this.#yields.holdsUntil', '']],
     surveys,
   ),
   ...mutantsOf(

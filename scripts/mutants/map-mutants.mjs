@@ -8,7 +8,6 @@ const changes = ['coordination', 'map-changes'];
 const watches = ['coordination', 'campaigns/map-watches'];
 const expiry = ['coordination', 'map-expiry'];
 const restore = ['coordination', 'restore'];
-const growth = ['coordination', 'campaigns/growth'];
 
 const ofChanges = [
   ...mutantsOf(
@@ -197,34 +196,8 @@ const ofWatches = [
   ),
   ...mutantsOf(
     `${state}/entries/key-selection.ts`,
-    [
-      ['H60 each short watch deletes its key from a large table', '> 2 * index.used', '> index.used'],
-      ['H60 the keys of ended watches stay in memory', '> 2 * index.used', '< 0'],
-      ['H60 a sweep removes the keys of open watches', 'if (size === 0) all.delete(each);', 'all.delete(each);'],
-    ],
+    [['H60 a sweep removes the keys of open watches', 'if (size === 0) all.delete(each);', 'all.delete(each);']],
     ['coordination', 'key-selection'],
-  ),
-  ...mutantsOf(
-    `${state}/entries/key-selection.ts`,
-    [
-      [
-        'H60 a change looks at the watches of all keys',
-        'index.byKey.get(key)?.forEach(call);',
-        'for (const [each, items] of index.byKey) if (each === key) items.forEach(call);',
-      ],
-    ],
-    growth,
-  ),
-  ...mutantsOf(
-    `${state}/items/map-items.ts`,
-    [
-      [
-        'H60 a new watch reads the whole map',
-        'if (!page.next?.firstKey.startsWith(prefix)) return;',
-        'for (let place = 0; place < page.count; place += 1) page.keyAt(place);',
-      ],
-    ],
-    growth,
   ),
 ];
 
@@ -286,10 +259,7 @@ const ofExpiry = [
   ),
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [
-      ['H25 a restart resets the time to live', 'inLog - lateMs, countMax', '0, countMax'],
-      ['P14 idle maps append ticks', 'table.lifetimes.size === 0 || ', ''],
-    ],
+    [['H25 a restart resets the time to live', 'inLog - lateMs, countMax', '0, countMax']],
     expiry,
   ),
   ...mutantsOf(

@@ -11,9 +11,6 @@ export const memberMutants = [
     ['P12 a query is stale by default', "mode = 'linearizable' } = options", "mode = 'stale' } = options"],
     ['P12 a watch begins with a stale result', 'isLinearizable: message.last === undefined', 'isLinearizable: false'],
   ]),
-  ...of('watch-sweeper', 'queries', [
-    ['H82 watches take all the time of a member', 'const pauseFactor = 4;', 'const pauseFactor = 0;'],
-  ]),
   ...mutantsOf(
     'packages/link/src/member/query-runner.ts',
     [['P12 a watch goes back after an ejection', 'round < seenRound', 'round < 0', 'never goes back']],

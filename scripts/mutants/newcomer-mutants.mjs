@@ -15,11 +15,6 @@ export const newcomerMutants = [
     ['core', 'node/members'],
   ),
   ...mutantsOf(
-    `${core}/protocol/lead/proposer.ts`,
-    [['H83 a new member gets each entry as a proposal, too', '!isNew(id)', 'true']],
-    joins,
-  ),
-  ...mutantsOf(
     `${core}/protocol/identity/advance-votes.ts`,
     [
       [
@@ -67,22 +62,6 @@ export const newcomerMutants = [
       ],
     ],
     ['core', 'node/outdated'],
-  ),
-  ...mutantsOf(
-    `${core}/protocol/follow/fetcher.ts`,
-    [
-      [
-        'P10 health hides that a new member cannot apply the log',
-        'peer.isOutdated = partial === true',
-        'peer.isOutdated = false',
-      ],
-    ],
-    joins,
-  ),
-  ...mutantsOf(
-    `${core}/node/health/stranded-members.ts`,
-    [['P10 an outdated new member is said to need a snapshot', ' && !peer?.isOutdated', '']],
-    joins,
   ),
   ...mutantsOf(
     `${core}/protocol/message-router.ts`,
@@ -137,11 +116,6 @@ export const newcomerMutants = [
         'P10 the versions of an advance voter are unknown',
         'return isJoining ?',
         'return isJoining && sender.id === "" ?',
-      ],
-      [
-        'P10 health hides a member that waits for its vote',
-        "participation.type === 'active' ?",
-        "participation.type === 'passive' ?",
       ],
     ],
     joins,

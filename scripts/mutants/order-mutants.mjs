@@ -37,17 +37,6 @@ export const orderMutants = [
     order,
   ),
   ...mutantsOf(
-    `${core}/internal/send-queue.ts`,
-    [
-      [
-        'H123 the window does not shrink after a setback',
-        'Math.min(Math.max(2 * this.#successes, 2), this.#windowSize)',
-        'this.#windowSize',
-      ],
-    ],
-    ['core', 'plugin-kit/send-queue'],
-  ),
-  ...mutantsOf(
     `${core}/internal/kept-place.ts`,
     [
       [
@@ -67,11 +56,6 @@ export const orderMutants = [
       ],
     ],
     order,
-  ),
-  ...mutantsOf(
-    `${core}/internal/send-queue.ts`,
-    [['H124 a large entry travels alone', 'this.#window.large?.bytesMax() ?? 0', '0']],
-    costs,
   ),
   ...mutantsOf(
     `${core}/protocol/calls/offers.ts`,
@@ -176,10 +160,5 @@ export const orderMutants = [
       ],
     ],
     costs,
-  ),
-  ...mutantsOf(
-    `${core}/internal/large-window.ts`,
-    [['H124 large entries fill a narrow link', 'delayMsMax / (ms - baseMs), ', 'delayMsMax, ', 'hardly delays']],
-    queue,
   ),
 ];

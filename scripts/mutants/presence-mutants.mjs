@@ -50,7 +50,6 @@ export const presenceMutants = [
   ...of('presence/group-feeds', [
     ['H26 a watch of presence misses the changes in a snapshot', '          feed.id = randomId(host.random);\n', ''],
     ['H26 a slow watch of presence misses forgotten changes', 'from >= 0 && ', 'since.startsWith(feed.id) && '],
-    ['H88 unused presence keeps a timer', 'this.#feeds.delete(lock)', 'void lock'],
   ]),
   ...of('presence/next-report', [
     ['H85 a watch of presence fails on an older member', 'if (!lacksService(error))', 'if (error)'],

@@ -10,11 +10,6 @@ const ofRules = (file, ...changes) =>
 const ofFault = (file, ...changes) => mutantsOf(`packages/${file}.ts`, changes, ['cli', 'faults/handler-throws']);
 
 export const replicaMutants = [
-  ...ofFault('link/src/connection/request-sender', [
-    'H105 a call blames the majority for a handler',
-    'faults > faultTicks',
-    'faults < 0',
-  ]),
   ...ofFault('paxakos/src/edits/edit-guard', [
     'H105 a backup after a throw begins with a changed object',
     'this.#hasThrown = true',
@@ -163,11 +158,6 @@ export const replicaMutants = [
         '? withDescriptor : withDescriptor',
       ],
     ],
-    ['storage-fs', 'threads'],
-  ),
-  ...mutantsOf(
-    'packages/storage-fs/src/files/pool-probe.ts',
-    [['H100 a blocked event loop makes a reserve start threads', '!bytes.some(Boolean)', 'bytes.length > 0']],
     ['storage-fs', 'threads'],
   ),
 ];

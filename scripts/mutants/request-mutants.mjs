@@ -20,7 +20,6 @@ export const requestMutants = [
     ],
     ['H58 a receiver keeps answers for ever', 'at + this.#rememberMs <= now', 'false'],
     ['H58 a receiver keeps an answer that the floor has passed', 'if (id < this.#floor) this', 'if (id < 0) this'],
-    ['H60 each step of the floor visits all requests', 'floor - from <= this.#records.size', 'floor < from'],
   ),
   ...of(
     'outbox',

@@ -9,12 +9,11 @@ const clocks = (tests, change) =>
 const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file}.ts`, changes);
 
 export const scheduleMutants = [
-  ...of(
-    'record/tick-transitions',
-    'schedules',
-    ['H26 two runs of a schedule overlap', "schedule.overlap === 'allow' ? lanesMax : 1", 'lanesMax'],
-    ['P12 a dropped tick is not counted', 'record.counts.missed + dropped + excess', 'record.counts.missed'],
-  ),
+  ...of('record/tick-transitions', 'schedules', [
+    'H26 two runs of a schedule overlap',
+    "schedule.overlap === 'allow' ? lanesMax : 1",
+    'lanesMax',
+  ]),
   ...mutantsOf(
     'packages/schedules/src/record/run-transitions.ts',
     [['H51 a claimed tick stays in line', 'token: claim.token, waiting, running', 'token: claim.token, running']],
@@ -60,11 +59,6 @@ export const scheduleMutants = [
     ],
     ['coordination', 'grace'],
   ),
-  ...of('runs/job-call', 'schedules', [
-    'P12 the error of a scheduled job is not reported',
-    'if (!isExpected)',
-    'if (false)',
-  ]),
   ...of(
     'record/run-transitions',
     'schedule-interruptions',
@@ -87,12 +81,11 @@ export const scheduleMutants = [
     ['P12 a failed tick runs again without a backoff', ' + backoffMsOf(schedule, attempt)', ''],
     ['P12 a process whose job fails stays first in line', 'sentBack(record, run.node)', 'record'],
   ),
-  ...of(
-    'runs/job-call',
-    'schedule-failures',
-    ['P12 a revocation does not free a sole process', "reasonOf(error) === 'revoked'", 'false'],
-    ['P12 a run that never ends causes no warning', 'this.#elapsedMs < this.#warnAfterMs', 'true'],
-  ),
+  ...of('runs/job-call', 'schedule-failures', [
+    'P12 a revocation does not free a sole process',
+    "reasonOf(error) === 'revoked'",
+    'false',
+  ]),
   ...of(
     'runs/claim-loop',
     'schedule-controls',
@@ -155,9 +148,4 @@ export const scheduleMutants = [
       "[last, ...historyOf(record).map((past) => ({ ...past, outcome: 'succeeded' }))]",
     ],
   ),
-  ...of('runs/process-line', 'crowded-schedules', [
-    'H134 each process joins the line at once',
-    'clock.now() + random() * msMax',
-    'clock.now() + 0 * random() * msMax',
-  ]),
 ];

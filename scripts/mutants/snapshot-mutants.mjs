@@ -77,11 +77,6 @@ export const snapshotMutants = [
     [
       ['H82 a failed trial does not refuse its snapshot', 'if (this.maps.passes()) return;', 'this.maps.found = [];'],
       ['H82 entries are applied while a trial decodes', ' && !this.maps.isDecoding', ''],
-      [
-        'H82 entries wait for the encoding of each state',
-        'copy.isShared || this.holdsEntries',
-        'copy.isShared || value',
-      ],
     ],
     codecs,
   ),

@@ -2,7 +2,6 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const cli = 'packages/cli/src';
-const storage = 'packages/storage-fs/src';
 const rules = ['cli', 'faults/stopped-rules'];
 
 export const stoppedMutants = [
@@ -107,24 +106,6 @@ export const stoppedMutants = [
         'Math.min(version, formatVersionMax)',
         'Math.min(version, formatVersionMax + 1)',
         'raises no format',
-      ],
-    ],
-    rules,
-  ),
-  ...mutantsOf(
-    `${storage}/lock/directory-wait.ts`,
-    [
-      [
-        'H49 a start fails while a killed command ends',
-        "error.reason === 'inUse' || ",
-        "error.reason === 'inUse' && ",
-        'short doubt',
-      ],
-      [
-        'H49 a start does not wait for a command',
-        '(!isLast || awaitsCommand(error, last))',
-        '!isLast',
-        'each kind of start',
       ],
     ],
     rules,

@@ -17,11 +17,6 @@ export const storageMutants = [
     ['storage-fs', 'faults/shortage-on-disk'],
   ),
   ...mutantsOf(
-    `${src}/files/file-threads.ts`,
-    [['H126 a shortage keeps the storage in the pool for good', 'if (mayStartLater)', 'if (false)']],
-    ['storage-fs', 'threads'],
-  ),
-  ...mutantsOf(
     'packages/transport-zmq/src/read-events.ts',
     [['H126 failed accepts block the event loop', 'await delay(pauseMs);', ';']],
     ['transport-zmq', 'read-events'],

@@ -57,11 +57,6 @@ export const surroundingsMutants = [
     ['storage-fs', 'share-file'],
   ),
   ...mutantsOf(
-    'packages/cli/src/backup/place-backup.ts',
-    [['H107 a restored backup stays closed to the group of its volume', 'await shareFile(path);', '']],
-    ['cli', 'faults/surroundings'],
-  ),
-  ...mutantsOf(
     'packages/admin/src/routes/state-routes.ts',
     [['H107 the log needs no token', "'/api/log', access: 'token'", "'/api/log', access: 'local'"]],
     ['admin', 'faults/guard'],

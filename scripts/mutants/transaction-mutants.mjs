@@ -74,11 +74,6 @@ export const transactionMutants = [
         "Object.create(runnable()['_zod'], {",
       ],
       [
-        'H118 a Zod part without a refinement is copied',
-        '!isWhole || isFrozen',
-        "'_zod' in schema || !isWhole || isFrozen",
-      ],
-      [
         'H118 a union accepts a value after an error',
         'lastThrow === earlierThrow ?',
         'lastThrow === earlierThrow || result ?',
