@@ -158,6 +158,28 @@ test('H87: a voter whose disk hangs stops accepting proposals, and catches up la
   t.is(world.textsOf('c'), world.textsOf('a'));
 });
 
+test('H87: a voter accepts each proposal of a small window, although its last write is still pending', (t) => {
+  const world = worldOf({ openBytesMax: 400 });
+  const [b, c] = [world.node('b'), world.node('c')];
+  b.holdWrites = true;
+  c.holdWrites = true;
+  const keys = ['one', 'two', 'three'].flatMap((text) => {
+    const appended = world.append('a', text);
+    world.runFor(1);
+    return appended;
+  });
+  for (const voter of [b, c]) {
+    voter.holdWrites = false;
+    while (voter.writes.length > 0) voter.completeWrite();
+  }
+  // This is too short for a retransmission.
+  world.runFor(10);
+  t.deepEqual(
+    keys.map((key) => world.roundOf(key)),
+    [2, 3, 4],
+  );
+});
+
 test('H87: a voter whose disk hangs keeps a limited number of bytes in memory, whatever messages arrive', (t) => {
   const world = worldOf({ openBytesMax: 5_000 });
   const c = world.node('c');

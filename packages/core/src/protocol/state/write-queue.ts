@@ -7,6 +7,12 @@ import type { ProtocolSettings } from '../terms/settings.ts';
 /** The estimated overhead of an entry, a record or a message that waits for the disk, in bytes. */
 const overheadBytes = 256;
 
+/**
+ * The queue is never full below this many bytes, about a dozen small writes. The leader's window counts entries without their overhead. So with
+ * a small `openBytesMax`, one pending write would make a healthy voter drop the next proposal, which then waits for its retransmission.
+ */
+const fullBytesMin = 16 * 1024;
+
 /** Large writes take longer, so the timeout after which the disk counts as hung grows by one millisecond per this many bytes of the write. */
 const bytesPerMsMin = 1_000;
 
@@ -99,7 +105,7 @@ export class WriteQueue {
    * voter never reaches this limit while the leader depends on its vote, because the leader caps the size of the open entries.
    */
   get isFull(): boolean {
-    return this.bytes >= this.#tuning.openBytesMax * 2;
+    return this.bytes >= Math.max(this.#tuning.openBytesMax * 2, fullBytesMin);
   }
 
   /** The time at which the storage counts as hung, unless it confirms a write before then; infinite if no write is waiting. */

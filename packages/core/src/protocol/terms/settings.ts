@@ -102,7 +102,8 @@ export interface Tuning {
   readonly queuedBytesMax: number;
   /**
    * The maximum total size of the entries that are proposed but not committed yet, in bytes. It also limits how many bytes may be waiting
-   * to be written to a node's disk: a leader stops proposing at this size, and a voter stops accepting at twice this size (H87).
+   * to be written to a node's disk: a leader stops proposing at this size, and a voter stops accepting at twice this size, but not
+   * below 16 KiB (H87).
    * @defaultValue 32 MiB
    */
   readonly openBytesMax: number;
