@@ -36,6 +36,7 @@ export async function decoratedSimulation(chosen?: Workload | readonly Workload[
       run = new DecoratedRun();
       wallClocks.msOf = () => run.worldMs();
       wallClocks.isReplaced = false;
+      wallClocks.hasRetries = false;
       return decoratedFactory(founders, window) as never;
     },
     invariant: (state) => run.checkState(state as DecoratedState),

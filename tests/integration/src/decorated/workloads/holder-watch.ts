@@ -86,12 +86,12 @@ export class HolderWatch {
     if (owner !== undefined && owner !== lease) reportViolation(`holders: token ${token} of ${name} has two owners`);
     this.#owners.set(`${token} ${name}`, lease);
     const greatest = this.#greatest.get(name) ?? 0;
-    if (token <= greatest && !isShared(lease)) this.#suspect(by, `${who} has taken ${name} after token ${greatest}`);
+    if (token <= greatest && !isShared(lease)) this.suspect(by, `${who} has taken ${name} after token ${greatest}`);
     this.#greatest.set(name, Math.max(greatest, token));
     const others = (this.#holdings.get(name) ?? []).filter(isHolding);
     const other = others.find((holding) => !isShared(holding.lease) || !isShared(lease));
     if (other !== undefined)
-      this.#suspect(by, `${other.by.context.id} with token ${other.lease.token} and ${who} hold ${name}`);
+      this.suspect(by, `${other.by.context.id} with token ${other.lease.token} and ${who} hold ${name}`);
     this.#holdings.set(name, [...others, { lease, by }]);
   }
 
@@ -104,13 +104,13 @@ export class HolderWatch {
         by.context.count('a resource is used under a lease');
       } else {
         by.context.count('a resource refuses an older owner');
-        this.#suspect(by, `${by.context.id} uses ${name} with token ${token} after token ${seen}`);
+        this.suspect(by, `${by.context.id} uses ${name} with token ${token} after token ${seen}`);
       }
     }
   }
 
   /** Reports a problem after a delay, unless a clock with a wrong rate may have caused it. */
-  #suspect({ context: { worldMs } }: Participant, problem: string): void {
+  suspect({ context: { worldMs } }: Participant, problem: string): void {
     this.#suspicions.push({ problem, at: worldMs() });
   }
 }

@@ -5,8 +5,10 @@ import type { ClusterMaps } from '@paxakos/coordination';
 import type { JobRun, Schedules } from '@paxakos/schedules';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
+import { HolderWatch } from './holder-watch.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, outcomeOf, pass, repeat } from './steps.ts';
+import { wallClocks } from './wall-clocks.ts';
 
 type Apis = { readonly schedules: Schedules };
 
@@ -49,6 +51,8 @@ function isValid(run: JobRun): boolean {
 }
 
 class JobGroups implements WorkloadRun<Apis> {
+  /** A lock trusts the clock of its holder to within 1 %. */
+  readonly #holders = new HolderWatch(0.99);
   readonly #history = new MapHistory<Commit>('commits');
   /** The jobs that must exist, by key, in the order of their commits. */
   readonly #open = new Map<string, Step>();
@@ -69,6 +73,10 @@ class JobGroups implements WorkloadRun<Apis> {
     for (const work of [this.#handle(participant), this.#operate(participant)])
       work.catch((error: unknown) => participant.context.reportViolation(`groups: ${String(error)}`));
     return repeat(participant, 4_000, () => this.#commit(participant));
+  }
+
+  look(member: Participant<Apis>, all: readonly Participant<Apis>[]): void {
+    this.#holders.look(member, all);
   }
 
   checkState(state: DecoratedState): void {
@@ -173,11 +181,11 @@ class JobGroups implements WorkloadRun<Apis> {
   }
 
   async #serve(participant: Participant<Apis>, run: JobRun): Promise<void> {
-    const { count, isHealed, random, reportViolation } = participant.context;
+    const { count, isHealed, random } = participant.context;
     for (const [other, { context }] of this.#calls)
       if (context.signal.aborted) this.#calls.delete(other);
       else if (other.group === run.group && isValid(other) && isValid(run))
-        reportViolation(`groups: ${run.key} and ${other.key} run at once in ${run.group}`);
+        this.#holders.suspect(participant, `the jobs ${run.key} and ${other.key} run at once in ${run.group}`);
     count('a job of a group runs');
     this.#calls.set(run, participant);
     // Some runs outlast the grace.
@@ -193,5 +201,8 @@ export const jobGroups: Workload<Apis> = {
   name: 'job-groups',
   maps: ['commits'],
   branches: ['a job of a group runs', 'a job waits in its group', 'a retry holds its group'],
-  create: () => new JobGroups(),
+  create() {
+    wallClocks.hasRetries = true;
+    return new JobGroups();
+  },
 };

@@ -7,6 +7,7 @@ import { carryOut, type DecoratedState, jobKind, type Order, tablesOf } from '..
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, type Outcome, outcomeOf, pass, repeat } from './steps.ts';
+import { wallClocks } from './wall-clocks.ts';
 
 type Apis = { readonly schedules: Schedules };
 
@@ -191,5 +192,8 @@ export const jobs: Workload<Apis> = {
   name: 'jobs',
   maps: ['orders', 'tally'],
   branches: ['a transaction changes a job', 'a handler changes a job', 'a job runs'],
-  create: () => new Jobs(),
+  create() {
+    wallClocks.hasRetries = true;
+    return new Jobs();
+  },
 };

@@ -19,6 +19,8 @@ const toleranceMs = 10;
 const yearsMs = 3 * 365 * 86_400_000;
 /** The errors between which the wrong wall clock steps, in ms. */
 const wrongsMs = [0, 200, 3_000, -3_000, 120_000, -120_000, 7_200_000];
+/** With retries in the run, the clock is at most this far ahead, in ms, so that they become due within the time for the recovery. */
+const retriesAheadMsMax = 40_000;
 
 class KeyExpiry implements WorkloadRun {
   readonly #history = new MapHistory<Expiring>('expiring');
@@ -30,8 +32,8 @@ class KeyExpiry implements WorkloadRun {
   #worldMs = 0;
   /** The value of `#fastestMs` at the call of each write. A key ages from its call, which may be long before its commit. */
   readonly #calledAt = new Map<number, number>();
-  /** The member with the wrong wall clock, and its present error. */
-  #wrong: { readonly id: string; ms: number } | undefined;
+  /** The member with the wrong wall clock, and its error until the faults end. */
+  #wrong: { readonly id: string; ms: number; isHealed(): boolean } | undefined;
   /** True once the wrong clock has been that of the only voter. Keys may then expire early. */
   #isMajorityWrong = false;
   /** The workload of schedules makes the clocks wrong itself, and checks its runs against them. */
@@ -39,7 +41,7 @@ class KeyExpiry implements WorkloadRun {
 
   constructor() {
     const rightMsOf = wallClocks.msOf;
-    wallClocks.msOf = (id) => rightMsOf(id) + (id === this.#wrong?.id ? this.#wrong.ms : 0);
+    wallClocks.msOf = (id) => rightMsOf(id) + (id === this.#wrong?.id && !this.#wrong.isHealed() ? this.#wrong.ms : 0);
   }
 
   run(participant: Participant): Promise<void> {
@@ -59,8 +61,9 @@ class KeyExpiry implements WorkloadRun {
 
   #stepClock({ node, context }: Participant): void {
     if (!this.#ownsClocks || node === undefined || !context.random.chance(0.3)) return;
-    this.#wrong ??= { id: node.id, ms: 0 };
-    this.#wrong.ms = context.isHealed() ? 0 : context.random.pick(wrongsMs);
+    this.#wrong ??= { id: node.id, ms: 0, isHealed: context.isHealed };
+    const ms = context.random.pick(wrongsMs);
+    this.#wrong.ms = wallClocks.hasRetries ? Math.min(ms, retriesAheadMsMax) : ms;
     context.count('a wall clock steps');
   }
 

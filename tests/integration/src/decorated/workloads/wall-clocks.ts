@@ -1,7 +1,14 @@
 import { schedules } from '@paxakos/schedules';
 
-/** The wall clock of each member in the present run. It is right, unless a workload replaces it, and sets `isReplaced`. */
-export const wallClocks: { msOf: (id: string) => number; isReplaced: boolean } = { msOf: () => 0, isReplaced: false };
+/**
+ * The wall clock of each member in the present run. It is right, unless a workload replaces it, and sets `isReplaced`. A workload that waits for
+ * retries sets `hasRetries`. If the clock of a sole voter was ahead, a retry waits until the corrected clock has caught up.
+ */
+export const wallClocks: { msOf: (id: string) => number; isReplaced: boolean; hasRetries: boolean } = {
+  msOf: () => 0,
+  isReplaced: false,
+  hasRetries: false,
+};
 
 export const simulatedSchedules: ReturnType<typeof schedules> = {
   ...schedules(),
