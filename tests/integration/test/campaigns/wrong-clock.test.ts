@@ -11,6 +11,7 @@ function withError(errorMs: number): Workload {
   const rigged = (participant: Participant): Participant => {
     const { context } = participant;
     const random = {
+      next: () => context.random.next(),
       below: (bound: number) => context.random.below(bound),
       between: (least: number, most: number) => context.random.between(least, most) / 4,
       chance: () => !context.isHealed(),
