@@ -26,12 +26,34 @@ test('clusterFromEnvironment: returns nothing for absent, empty and other variab
 test('H104 clusterFromEnvironment: refuses half a configuration with the missing name', (t) => {
   for (const name of Object.keys(whole))
     t.throws(() => clusterFromEnvironment({ ...whole, [name]: ' ' }), { message: new RegExp(`^${name} is missing`) });
-  for (const name of ['ID', 'MEMBERS', 'BUS', 'BUS_FILE', 'ADDRESS', 'REPLICAS', 'CLUSTER'])
+  for (const name of ['ID', 'BUS', 'BUS_FILE', 'ADDRESS', 'REPLICAS', 'CLUSTER'])
     t.throws(() => clusterFromEnvironment({ [`PAXAKOS_${name}`]: '3' }), { message: /^PAXAKOS_\w+ is missing/ });
   t.throws(() => clusterFromEnvironment({}, { as: 'member' }), { message: /^PAXAKOS_ID is missing/ });
   t.throws(() => clusterFromEnvironment({}, { as: 'client' }), { message: /^PAXAKOS_MEMBERS is missing/ });
   t.throws(() => clusterFromEnvironment(undefined as never), { message: /pass process\.env/ });
   t.throws(() => clusterFromEnvironment(whole, 'client' as never), { message: /as: 'client'/ });
+});
+
+test('clusterFromEnvironment: a sole member needs neither an id nor a bus', async (t) => {
+  const sole = { id: 'a', members: [{ id: 'a' }] };
+  t.deepEqual(clusterFromEnvironment({ PAXAKOS_MEMBERS: 'a' }), sole);
+  const more = { PAXAKOS_ID: 'a', PAXAKOS_CLUSTER: 'shop', PAXAKOS_DATA: 'd' };
+  t.deepEqual(clusterFromEnvironment({ PAXAKOS_MEMBERS: 'a', ...more }), { ...sole, cluster: 'shop', storage: 'd' });
+  const options = { storage: dataFolder(t), logger: false } as const;
+  await using replica = await startReplica({ ...options, ...clusterFromEnvironment({ PAXAKOS_MEMBERS: 'main' }) });
+  t.is(replica.member, 'main');
+});
+
+test('H104 clusterFromEnvironment: a process that is not alone still needs its id and its bus', (t) => {
+  for (const [missing, variables] of [
+    ['ID', { PAXAKOS_MEMBERS: 'a,b' }],
+    ['ID', { PAXAKOS_MEMBERS: 'a=tcp://127.0.0.1:7000' }],
+    ['ID', { PAXAKOS_MEMBERS: 'a', PAXAKOS_BUS: whole.PAXAKOS_BUS }],
+    ['BUS', { PAXAKOS_MEMBERS: 'a', PAXAKOS_ID: 'b' }],
+  ] as const)
+    t.throws(() => clusterFromEnvironment(variables), { message: new RegExp(`^PAXAKOS_${missing} is missing`) });
+  for (const list of ['a;b;c', '$ALL'])
+    t.throws(() => clusterFromEnvironment({ PAXAKOS_MEMBERS: list }), { message: /^PAXAKOS_MEMBERS contains/ });
 });
 
 test('clusterFromEnvironment: reads values as env files leave them', (t) => {

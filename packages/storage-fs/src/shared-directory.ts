@@ -11,7 +11,6 @@ import { refuseEarlyFormat } from './old-formats/early-format.ts';
 import type { Located } from './stable-storage.ts';
 import { isShortage, storageErrors } from './storage-errors.ts';
 
-export { holdsData } from './directory/directory-setting.ts';
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { isTestRun } from './directory/test-run.ts';
 export { hasAddressRoom } from './files/address-room.ts';

@@ -188,7 +188,7 @@ test.serial(
       return open('data');
     };
     await from('shop');
-    process.env['NODE_ENV'] = 'test';
+    process.env['NODE_TEST_CONTEXT'] = 'child';
     for (const cwd of ['.', 'shop/src'])
       for (const effect of ['A node there begins empty', 'These are separate clusters']) {
         const { warnings } = await from(cwd);

@@ -14,6 +14,7 @@ const calls = {
 };
 const entrances = ['createNode', 'startNode', 'startReplica', 'serve'] as const;
 const serveArgs = ['serve', '--id=a', '--members=a', '--admin-port=0'];
+const pod = { KUBERNETES_SERVICE_HOST: '127.0.0.1' };
 
 interface Launch {
   readonly cwd?: string;
@@ -116,17 +117,25 @@ test.serial('serve: needs --data', async (t) => {
   t.regex(await new Project(t).start('serve', undefined), /--data is missing/);
 });
 
-test.serial('startReplica: founds a cluster in a pod only with members, or in a test run', async (t) => {
+test.serial('H116 startReplica: starts in a pod only with members, whatever its image contains', async (t) => {
   const project = new Project(t);
-  const inPod = (directory: string, env = {}) =>
-    project.start('startReplica', directory, { env: { KUBERNETES_SERVICE_HOST: '127.0.0.1', ...env } });
-  for (const env of [{}, { CI: 'true', NODE_ENV: 'production' }])
-    t.regex(await inPod('data', env), /members is missing.*Kubernetes.*members: \['a'\]/s);
+  const inPod = (env = {}) => project.start('startReplica', 'data', { env: { ...pod, ...env } });
+  const refusal = /members is missing.*Kubernetes.*members: \['a'\].*PAXAKOS_MEMBERS=a/s;
+  t.regex(await inPod({ CI: 'true', NODE_ENV: 'test', JENKINS_URL: 'jenkins', GITHUB_ACTIONS: 'true' }), refusal);
   t.false(existsSync(join(project.home, 'data')));
-  t.is(await inPod('data', { PAXAKOS_ID: 'a', PAXAKOS_MEMBERS: 'a', PAXAKOS_BUS: 'memory:' }), 'started');
-  t.is(await inPod('data'), 'started', 'the directory exists now');
-  t.is(await inPod('ci', { CI: 'true' }), 'started');
-  t.is(await inPod('tested', { NODE_TEST_CONTEXT: 'child' }), 'started');
+  t.is(await project.start('startReplica', 'data'), 'started', 'on the machine of a developer');
+  t.regex(await inPod(), refusal);
+  t.is(await inPod({ PAXAKOS_MEMBERS: 'a' }), 'started');
+  project.write('startReplica.js', "await (await (await import('paxakos')).startReplica({ storage: 'data' })).stop();");
+  t.is(await inPod({ PAXAKOS_MEMBERS: 'a' }), 'started', 'without clusterFromEnvironment');
+  t.regex(await inPod({ PAXAKOS_MEMBERS: 'a,b,c' }), refusal);
+});
+
+test.serial('startReplica: a test needs no members in a pod', async (t) => {
+  const project = new Project(t);
+  const runners = { NODE_TEST_CONTEXT: 'child', JEST_WORKER_ID: '1', VITEST: 'true', npm_lifecycle_event: 'test:unit' };
+  for (const [name, value] of Object.entries(runners))
+    t.is(await project.start('startReplica', name, { env: { ...pod, [name]: value } }), 'started');
 });
 
 test.serial('serve: refuses to drop the member module that has authorize', async (t) => {

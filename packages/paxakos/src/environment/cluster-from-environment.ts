@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { InvalidError, type Member } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { splitAddress } from '@paxakos/settings';
-import { clusterNameOf, clusterSettingsOf, contactsOf, formatLimitOf } from './cluster-settings.ts';
+import { clusterNameOf, clusterSettingsOf, contactsOf, formatLimitOf, foundersOf } from './cluster-settings.ts';
 import { ownNames } from './own-names.ts';
 import { type Environment, type Setting, SettingSource } from './setting-source.ts';
 
@@ -32,7 +32,8 @@ export interface ClusterOfMember extends ClusterOfClient {
  * If the variable for any of these flags is set, such as `PAXAKOS_ID` for `--id`, the process belongs to a cluster. It must then not fall back to
  * running alone, or it would grant locks that the cluster grants too.
  */
-const clusterFlags = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
+const busFlags = ['--bus', '--bus-file', '--address', '--service', '--replicas'];
+const clusterFlags = ['--id', '--members', '--cluster', ...busFlags];
 
 /** Matches the start of a bus address of the form `tcp://host:port`, at which a member listens. The match excludes the query parameters. */
 const listening = /^tcp:\/\/[^@?]*(?=\?|$)/i;
@@ -41,7 +42,7 @@ const busForms = 'a bus such as nats://host:4222, redis://host:6379 or tcp://a@h
 
 /**
  * Reads the variables of `paxakos serve`, such as `PAXAKOS_ID`, `PAXAKOS_MEMBERS` and `PAXAKOS_BUS`. Spread the result after the options that
- * apply without them.
+ * apply without them. A sole replica needs only `PAXAKOS_MEMBERS=a`.
  *
  * @returns The options for these variables; an empty object if none is set.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if a variable is invalid, or needs another one. Its `option` is the name of that variable.
@@ -69,9 +70,22 @@ export function clusterFromEnvironment(
   checkNames('clusterFromEnvironment', options, ['as']);
   const source = new SettingSource(environment);
   if (options.as === 'client') return ofClient(source);
-  const isAlone = options.as === undefined && clusterFlags.every((flag) => source.get(flag) === undefined);
   const data = source.get('--data');
-  return { ...(isAlone ? formatLimitOf(source) : ofMember(source)), ...(data && { storage: data.text }) };
+  const alone = options.as === undefined ? ofSoleMember(source) : undefined;
+  return { ...(alone ?? ofMember(source)), ...(data && { storage: data.text }) };
+}
+
+/** Returns the options of a process without a bus: one that has no variables of a cluster, or is the only member. Otherwise, returns `undefined`. */
+function ofSoleMember(source: SettingSource): Partial<ClusterOfMember> | undefined {
+  const isSet = (flag: string): boolean => source.get(flag) !== undefined;
+  if (!clusterFlags.some(isSet)) return formatLimitOf(source);
+  if (!isSet('--members') || busFlags.some(isSet)) return undefined;
+  const own = source.get('--id');
+  const members = foundersOf(source, own);
+  const [only] = members;
+  if (only === undefined || members.length > 1 || only.address !== undefined) return undefined;
+  if (own !== undefined && own.text !== only.id) return undefined;
+  return { id: only.id, members, ...clusterNameOf(source), ...formatLimitOf(source) };
 }
 
 function ofMember(source: SettingSource): ClusterOfMember {

@@ -63,7 +63,7 @@ export function membersOf({ name, text }: Setting): Member[] {
 }
 
 /** Returns the founders. Refuses ids that look wrongly parsed, because a process that is not in this list waits for the founders for ever. */
-function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
+export function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
   const list = source.get('--members');
   if (list === undefined)
     throw source.missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');

@@ -1,6 +1,6 @@
-import { isatty } from 'node:tty';
 import { InvalidError } from '@paxakos/core';
-import { holdsData, isTestRun } from '@paxakos/storage-fs/internal';
+import { cleanSetting } from '@paxakos/settings';
+import { isTestRun } from '@paxakos/storage-fs/internal';
 
 /** Platforms that give each instance of a program its own disk. Each key is an environment variable that identifies the platform. */
 const platforms = {
@@ -22,15 +22,12 @@ const platforms = {
   VERCEL: 'Vercel',
 };
 
-/** Returns true in the terminal of an editor, of tmux or of SSH. A container with `tty: true` has a terminal too, but neither variable. */
-const isTriedByHand = (): boolean => isatty(0) && Boolean(process.env['TERM_PROGRAM'] ?? process.env['SSH_TTY']);
-
-/** Rejects if a replica without `members` would found a cluster on a platform whose instances do not share the directory. */
-export async function refuseSeparateCluster(directory: string, id: string): Promise<void> {
+/** Throws if a replica without `members` would start on a platform whose instances do not share the directory. */
+export function refuseSeparateCluster(directory: string, id: string): void {
   const [variable, platform] = Object.entries(platforms).find(([name]) => process.env[name]) ?? [];
-  if (variable === undefined || isTestRun() || isTriedByHand() || (await holdsData(directory))) return;
+  if (variable === undefined || isTestRun() || cleanSetting(process.env['PAXAKOS_MEMBERS'] ?? '') === id) return;
   const cause = `this process runs on ${platform} (${variable} is set), where each container has its own ${directory}`;
   const effect = 'Separate directories are separate clusters: each runs every job, and grants every lock';
-  const remedy = `if only one container with a lasting disk runs, add members: ['${id}']. Otherwise, pass id, members and transport, or run "paxakos serve" and use connect()`;
+  const remedy = `if only one container with a lasting disk runs, add members: ['${id}'], or set PAXAKOS_MEMBERS=${id}. Otherwise, pass id, members and transport, or run "paxakos serve" and use connect()`;
   throw new InvalidError('members', undefined, remedy, `is missing, and ${cause}. ${effect}`);
 }

@@ -111,7 +111,7 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
     const parts = replicaParts(options, options.member === undefined ? undefined : await loadMember(options.member));
     // Loaded on demand, so that a program without replicas imports paxakos sooner.
     const [{ directory, trouble }, loaded] = await Promise.all([locate(), import('./replica-run.ts')]);
-    if (parts.canHost && options.members === undefined) await refuseSeparateCluster(directory, parts.member.id);
+    if (parts.canHost && options.members === undefined) refuseSeparateCluster(directory, parts.member.id);
     const run = new loaded.ReplicaRun({ ...parts, directory });
     if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
     return replicaOf(await run.start([options.signal, signalled]), run);

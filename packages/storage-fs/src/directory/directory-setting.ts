@@ -153,7 +153,7 @@ export class DirectorySetting {
  * Resolves to true if a directory holds a node's data. An unreadable directory counts too, so that opening it reports the real error. A shortage
  * rejects instead: it may be over by then, and the node would begin empty in a directory that never existed (H126).
  */
-export async function holdsData(directory: string): Promise<boolean> {
+async function holdsData(directory: string): Promise<boolean> {
   try {
     return (await readdir(directory)).some(isData);
   } catch (error) {
