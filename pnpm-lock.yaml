@@ -1613,6 +1613,9 @@ importers:
 
   packages/paxakos:
     dependencies:
+      '@paxakos/authenticated':
+        specifier: workspace:^
+        version: link:../authenticated
       '@paxakos/autofill':
         specifier: workspace:^
         version: link:../decorations/autofill

@@ -19,6 +19,16 @@ export const busMutants = [
     ['transport-zmq', 'faults/causes'],
   ),
   ...mutantsOf(
+    'packages/settings/src/bus-access.ts',
+    [['H127 a broker without a login is used', 'found.every(', 'found.every(() => true, ']],
+    entrances,
+  ),
+  ...mutantsOf(
+    'packages/authenticated/src/sealed-transport.ts',
+    [['H127 unsealed frames are always accepted', 'undefined && this.#parts.insecure &&', 'undefined &&']],
+    ['authenticated', 'insecure'],
+  ),
+  ...mutantsOf(
     'packages/core/src/node/start-core.ts',
     [['H127 a refused start stores an identity', 'options.transport?.checkProtection?.(core.protocol.view.self)', '0']],
     entrances,

@@ -3,7 +3,7 @@ import { mutantsOf } from './mutants-of.mjs';
 export const environmentMutants = [
   ...mutantsOf(
     'packages/paxakos/src/environment/cluster-from-environment.ts',
-    [['H104 a process without PAXAKOS_ID runs alone', 'clusterFlags.every(', 'clusterFlags.slice(0, 1).every(']],
+    [['H104 a process without PAXAKOS_ID runs alone', 'clusterFlags.some(', 'clusterFlags.slice(0, 1).some(']],
     ['paxakos', 'cluster-from-environment'],
   ),
   ...mutantsOf(

@@ -5,8 +5,18 @@ import { agreedSecret, privateKeyOf, rawPublicKey } from './key-pair.ts';
 import { ClusterKeys, type KeyringFactory } from './keyring.ts';
 import { NodeKeys, type PublicKeys } from './node-keys.ts';
 
-/** The options of `authenticated`: either keys that the whole cluster shares, or a key pair for each node. */
-export type AuthenticatedOptions =
+/** The options of `authenticated`. */
+export type AuthenticatedOptions = AuthenticatedKeys & {
+  /**
+   * Also talks to nodes without this wrapper, so that a running cluster can get its keys one node at a time. Anyone on the bus can then read and
+   * change all data.
+   * @defaultValue false
+   */
+  readonly insecure?: boolean;
+};
+
+/** Either keys that the whole cluster shares, or a key pair for each node. */
+export type AuthenticatedKeys =
   | {
       /** The cluster key. */
       readonly key: KeyMaterial;

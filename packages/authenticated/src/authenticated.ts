@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Transport } from '@paxakos/core/contracts';
+import { InvalidError, type Transport } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { type AuthenticatedOptions, readOptions } from './authenticated-options.ts';
 import type { AuthenticatedTransport } from './authenticated-transport.ts';
@@ -30,7 +30,11 @@ const sessionFramesMax = 2 ** 40;
  * ```
  */
 export function authenticated(transport: Transport, options: AuthenticatedOptions): AuthenticatedTransport {
-  return new SealedTransport(transport, readOptions(options), {
+  const createKeyring = readOptions(options);
+  const { insecure = false } = options;
+  if (typeof insecure !== 'boolean') throw new InvalidError('insecure', insecure, 'pass true or false');
+  return new SealedTransport(transport, createKeyring, {
+    insecure,
     random: randomBytes,
     now: () => realTime.now(),
     sessionFramesMax,

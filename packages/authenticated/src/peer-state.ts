@@ -53,6 +53,11 @@ export class PeerState {
     this.#respondedAt = now;
   }
 
+  /** Returns the time since the first challenge that the peer has not answered, or 0 if there is none. */
+  unansweredMs(now: number): number {
+    return this.askedAt === undefined || this.heardAt >= this.askedAt ? 0 : now - this.askedAt;
+  }
+
   /**
    * Returns the challenge that the peer must answer. Until the peer answers, the challenge remains the same for 10 s, so that a
    * response can arrive in time even on a slow bus.

@@ -47,7 +47,7 @@ const unansweredMs = 2_000;
 
 const unknownKey =
   'foreign: a frame was encrypted with a key that this node does not know: give all nodes the same cluster name and matching keys';
-const unsealed = 'forged: a frame is not sealed: wrap the transport of every node in authenticated()';
+const unsealed = 'forged: a frame is not sealed: give every node the key, or wrap its transport in authenticated()';
 
 const rejections = {
   forged: 'forged: a frame was altered, was made without the key, or names a sender that does not own the key',
@@ -56,8 +56,9 @@ const rejections = {
   unverified: 'unverified: the sender of a frame has not proven that it is running',
 };
 
-/** The platform's random source and clock, and the number of frames after which a session ends. */
+/** The platform's random source and clock, the number of frames after which a session ends, and the option `insecure`. */
 export interface SealedTransportParts {
+  readonly insecure?: boolean;
   readonly random: (length: number) => Uint8Array;
   readonly now: () => number;
   readonly sessionFramesMax: number;
@@ -71,9 +72,9 @@ export class SealedTransport implements AuthenticatedTransport {
   readonly #parts: SealedTransportParts;
   readonly #trouble = new TroubleReporter();
   readonly #rejected = { forged: 0, replayed: 0, foreign: 0, unverified: 0 };
-  readonly #peers = new PeerTable(({ id }, count) =>
-    this.#trouble.dropped(id, count, 'the peer has not answered the handshake in time'),
-  );
+  readonly #peers = new PeerTable(({ id }, count) => {
+    if (!this.#parts.insecure) this.#trouble.dropped(id, count, 'the peer has not answered the handshake in time');
+  });
   /** The last frame with an unknown key or format. Such a frame does not name its sender. */
   #unreadable: { readonly reason: string; readonly at: number } | undefined;
   #createKeyring: KeyringFactory | undefined;
@@ -165,6 +166,9 @@ export class SealedTransport implements AuthenticatedTransport {
       const peer = this.#peers.of(receiver, now);
       peer.info = receiver;
       this.#sendHandshakeIfDue(peer, now);
+      // The peer may have no key. If it has one, it gets the frame twice, which any transport may cause.
+      if (this.#parts.insecure && (!peer.isReady || peer.unansweredMs(now) >= silentMs))
+        this.#inner.send([receiver], frame);
       if (peer.isReady) ready.push(peer);
       else this.#peers.hold(peer, frame, now);
     }
@@ -259,6 +263,8 @@ export class SealedTransport implements AuthenticatedTransport {
   #receive(bytes: Uint8Array, proven: NodeId | undefined): void {
     if (this.#deliver === undefined) return;
     const frame = SealedFrame.read(bytes);
+    if (frame === undefined && this.#parts.insecure && otherFormatOf(bytes) === 'unsealed')
+      return this.#deliver(bytes, proven);
     if (frame === undefined) return this.#rejectFormat(otherFormatOf(bytes), proven);
     const shared = this.#keyring?.openingKey(frame.keyId);
     if (shared === undefined) return this.#refuse('foreign', unknownKey, proven);

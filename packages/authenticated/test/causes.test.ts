@@ -48,7 +48,7 @@ test('trouble: an unknown version has both numbers and is not called forged, and
   t.deepEqual(refusalsOf(a), [{ type: 'disconnected', peer: 'b', reason, isRefusal: true }]);
   t.like(a.transport.rejected, { forged: 0, foreign: 1 });
   a.inject(Uint8Array.of(0x50, 1));
-  t.regex(a.troubles.at(-1)?.reason ?? '', /not sealed: wrap the transport of every node/);
+  t.regex(a.troubles.at(-1)?.reason ?? '', /not sealed: give every node the key/);
 });
 
 test('handshake: a peer that announces a newer version gets its answer in version 1', async (t) => {

@@ -56,6 +56,23 @@ test('H104 clusterFromEnvironment: a process that is not alone still needs its i
     t.throws(() => clusterFromEnvironment({ PAXAKOS_MEMBERS: list }), { message: /^PAXAKOS_MEMBERS contains/ });
 });
 
+test('clusterFromEnvironment: adds the key of a variable to the bus of members and clients', (t) => {
+  const key = 'a+/='.repeat(8);
+  const query = `sharedKey=${encodeURIComponent(key)}`;
+  const file = join(dataFolder(t), 'bus.key');
+  writeFileSync(file, `${key}\n`);
+  const pod = { PAXAKOS_ID: 'p-0', PAXAKOS_SERVICE: 'p', PAXAKOS_REPLICAS: '1', PAXAKOS_BUS_KEY_FILE: file };
+  t.is(clusterFromEnvironment(pod).transport, `tcp://0.0.0.0:7000?${query}`);
+  t.is(clusterFromEnvironment(pod, { as: 'client' }).transport, `tcp://p-0@p-0.p:7000?${query}`);
+  const busWith = (PAXAKOS_BUS: string) =>
+    clusterFromEnvironment({ ...whole, PAXAKOS_BUS, PAXAKOS_BUS_KEY: key }).transport;
+  t.is(busWith('nats://host?prefix=shop'), `nats://host?prefix=shop&${query}`);
+  for (const own of ['tcp://0.0.0.0:7000?keyFile=other.key', 'memory:']) t.is(busWith(own), own);
+  t.deepEqual(clusterFromEnvironment({ PAXAKOS_BUS_KEY: key }), {});
+  const message = /^PAXAKOS_BUS_KEY has fewer than 32 characters/;
+  t.throws(() => clusterFromEnvironment({ ...whole, PAXAKOS_BUS_KEY: 'short' }), { message });
+});
+
 test('clusterFromEnvironment: reads values as env files leave them', (t) => {
   for (const list of ['"a,b,c"\r', ' a, b , c ', 'a,b,c,', '"a","b","c"', 'a,\nb,\nc\n', "\ufeff'a,b,c'"])
     t.deepEqual(clusterFromEnvironment({ ...whole, PAXAKOS_ID: '"a"\r', PAXAKOS_MEMBERS: list }), read, list);

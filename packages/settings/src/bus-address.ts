@@ -97,7 +97,7 @@ export function readPeerAddress(address: unknown, rules: PeerAddressRules): Peer
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is neither empty, `true` nor `false`.
  */
-export function readSwitch({ parameters }: BusAddress, name: string): boolean {
+export function readSwitch({ parameters }: Pick<BusAddress, 'parameters'>, name: string): boolean {
   const value = parameters[name] ?? 'false';
   if (/^(|true|1)$/i.test(value)) return true;
   if (/^(false|0)$/i.test(value)) return false;

@@ -100,7 +100,7 @@ async function connectToAny(
 }
 
 /** Returns the host of a server's address. The NATS client also accepts an IPv6 address without brackets, which `readHost` does not. */
-function hostOf(server = '127.0.0.1'): string {
+export function hostOf(server = '127.0.0.1'): string {
   const [hostAndPort = ''] = server.replace(/^nats:\/\//, '').split('/', 1);
   return readHost(hostAndPort)?.host ?? hostAndPort;
 }

@@ -33,6 +33,11 @@ export interface NatsTransportOptions extends ClientOptions {
    * @defaultValue 10,000
    */
   readonly openMsMax?: number;
+  /**
+   * Allows a server beyond loopback without a login or a client certificate. Whoever reaches that server can read and change all data.
+   * @defaultValue false
+   */
+  readonly insecure?: boolean;
 }
 
 /** The checked options, with all defaults filled in. */
@@ -126,6 +131,7 @@ export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptio
     frameBytesMax = int32Max,
     queueBytesMax = 32 * 1024 * 1024,
     openMsMax = 10_000,
+    insecure = false,
     ...client
   } = options;
   const prefix = typeof givenPrefix === 'string' ? cleanSetting(givenPrefix) : givenPrefix;
@@ -138,6 +144,7 @@ export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptio
   }
   for (const [name, value] of Object.entries({ frameBytesMax, queueBytesMax, openMsMax }))
     checkedInteger(name, value, 1, int32Max);
+  if (typeof insecure !== 'boolean') throw new InvalidError('insecure', insecure, 'pass true or false');
   checkNames(client);
   if (connection !== undefined) checkConnection(connection, client);
   if (client.servers !== undefined) client.servers = checkedServers(client.servers);
@@ -145,5 +152,5 @@ export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptio
     const given = client[name];
     if (typeof given === 'string') client[name] = cleanSecret(given);
   }
-  return { connection, prefix, frameBytesMax, queueBytesMax, openMsMax, client };
+  return { connection, prefix, frameBytesMax, queueBytesMax, openMsMax, insecure, client };
 }

@@ -3,12 +3,14 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   type NodeId,
   type NodeInfo,
+  type OwnNode,
   type Transport,
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { ReceiverGroups, receiverListBytesMax, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { BusConnection } from './bus-connection.ts';
+import { checkProtection } from './check-protection.ts';
 import { connectToServer, discardSocket } from './connect-to-server.ts';
 import { ConnectionMonitor } from './connection-monitor.ts';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveOptions } from './nats-transport-options.ts';
@@ -26,12 +28,13 @@ export interface NatsTransport extends Transport, AsyncDisposable {}
  * the same receivers, it publishes each frame once, on a subject that only they subscribe to.
  *
  * Frames that are sent while there is no connection are dropped and reported. They are never queued. If `open` cannot connect, it
- * rejects with a `TransportError` (`PAXAKOS_TRANSPORT`). The message names the cause and the remedy.
+ * rejects with a `TransportError` (`PAXAKOS_TRANSPORT`). The message names the cause and the remedy. If it would use a server beyond loopback
+ * without a login, a client certificate or `insecure`, it rejects with an `InvalidError`, unless `authenticated` wraps the transport.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid. The message names the option.
  * @example
  * ```ts
- * const transport = natsTransport({ servers: 'nats://10.0.0.1:4222' });
+ * const transport = natsTransport({ servers: 'nats://10.0.0.1:4222', user: 'orders', pass });
  * ```
  */
 export function natsTransport(options: NatsTransportOptions = {}): NatsTransport {
@@ -80,7 +83,11 @@ class Nats implements NatsTransport {
     this.#trouble.listener = listener;
   }
 
-  open(self: NodeInfo, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
+  checkProtection(): Promise<void> {
+    return checkProtection(this.#options);
+  }
+
+  open(self: OwnNode, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
     if (this.#opening !== undefined || this.#closing !== undefined) {
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     }
@@ -117,7 +124,8 @@ class Nats implements NatsTransport {
     return this.close();
   }
 
-  async #open(self: NodeInfo, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
+  async #open(self: OwnNode, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
+    if (self.isSealed !== true) await this.checkProtection();
     const limit = new OpenLimit(this.#options.openMsMax);
     try {
       await this.#connect(self, deliver, cluster, limit);

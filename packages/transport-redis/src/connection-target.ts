@@ -1,5 +1,6 @@
 import { TransportError } from '@paxakos/core/contracts';
 import { hostText } from '@paxakos/settings/internal';
+import { checkLocalBroker } from '@paxakos/settings/internal/bus-access';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import type { ReadCredentials } from './credentials.ts';
@@ -45,6 +46,19 @@ export async function connectionTargetOf(
   if (first === undefined || node === undefined) throw notConnected();
   const selector = new ServerSelector([first, ...others], client.options.natMap);
   return { options: node.options, credentials, selector, server: textOf(first) };
+}
+
+/** Rejects if the transport would use a server beyond loopback without a password or a client certificate. */
+export async function checkProtection(options: ResolvedRedisOptions, signal: AbortSignal): Promise<void> {
+  if (options.allowsRemote) return;
+  const { password, tls, path, sentinels, host } = (await connectionTargetOf(options, signal)).options;
+  const hasCertificate = typeof tls === 'object' && Boolean(tls?.cert ?? tls?.pfx);
+  if (password || hasCertificate || path) return;
+  const servers = options.client === undefined ? options.address.endpoints : (sentinels ?? [{ host }]);
+  await checkLocalBroker(
+    'Redis',
+    servers.map((server) => server.host ?? 'localhost'),
+  );
 }
 
 function isCluster(client: Redis | Cluster): client is Cluster {

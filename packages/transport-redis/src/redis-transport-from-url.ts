@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { serverNameOf } from '@paxakos/settings';
+import { readSwitch, serverNameOf } from '@paxakos/settings';
 import { plusRemedy, showPath } from '@paxakos/settings/internal';
 import { readAddress } from './address.ts';
 import { OverRedis, type RedisTransport } from './redis-transport.ts';
 import { type RedisTransportOptions, resolveOptions } from './redis-transport-options.ts';
 
 const tlsNames = ['ca', 'cert', 'key'];
-const names = ['prefix', 'protocol', ...tlsNames, 'passwordFile', 'servername'];
+const names = ['prefix', 'protocol', ...tlsNames, 'passwordFile', 'servername', 'insecure'];
 
 /**
  * Creates a transport from an address. The address has the form of the `url` option. After `?`, it can contain `prefix=…`,
- * `protocol=2|3` and `passwordFile=/path`. With TLS, it can also name PEM files: `ca=/path`, `cert=/path` and `key=/path`.
+ * `protocol=2|3`, `insecure` and `passwordFile=/path`. With TLS, it can also name PEM files: `ca=/path`, `cert=/path` and `key=/path`.
  * `servername=…` is the name that each certificate must contain instead of its host. The transport
  * reads all files again before each connection attempt.
  *
@@ -49,6 +49,7 @@ export function redisTransportFromUrl(url: string | URL): RedisTransport {
     tls[`${name}File`] = checkedFile(name, file);
   }
   const options: RedisTransportOptions = {
+    insecure: readSwitch(address, 'insecure'),
     ...(prefix === undefined ? {} : { prefix }),
     ...(protocol === undefined ? {} : { protocol: protocol === '2' ? 2 : 3 }),
     ...(passwordFile === undefined ? {} : { passwordFile: checkedFile('passwordFile', passwordFile) }),

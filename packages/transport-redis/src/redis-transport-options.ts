@@ -76,6 +76,11 @@ export interface RedisTransportOptions {
    * @defaultValue 10,000
    */
   readonly openMsMax?: number;
+  /**
+   * Allows a server beyond loopback without a password or a client certificate. Whoever reaches that server can read and change all data.
+   * @defaultValue false
+   */
+  readonly insecure?: boolean;
 }
 
 /** The checked options, with all defaults filled in. */
@@ -89,6 +94,8 @@ export interface ResolvedRedisOptions {
   readonly frameBytesMax: number;
   readonly queueBytesMax: number;
   readonly openMsMax: number;
+  /** True if a server beyond loopback is allowed, whatever the settings of `client` are. */
+  readonly allowsRemote: boolean;
 }
 
 const kibibyte = 1024;
@@ -102,6 +109,7 @@ const names: readonly string[] = [
   'frameBytesMax',
   'queueBytesMax',
   'openMsMax',
+  'insecure',
 ] satisfies (keyof RedisTransportOptions)[];
 
 function checkClient(options: RedisTransportOptions): void {
@@ -150,7 +158,8 @@ export function resolveOptions(options: RedisTransportOptions, given?: Address):
   if (unknown !== undefined)
     throw new InvalidError(unknown, undefined, `the options are ${names.join(', ')}`, 'is not an option');
   const client = options.client as Redis | Cluster | undefined;
-  const { frameBytesMax = 64 * kibibyte, openMsMax = 10_000 } = options;
+  const { frameBytesMax = 64 * kibibyte, openMsMax = 10_000, insecure = false, tls } = options;
+  if (typeof insecure !== 'boolean') throw new InvalidError('insecure', insecure, 'pass true or false');
   if (client !== undefined) checkClient(options);
   checkConnection(options);
   const address = given ?? readAddress('url', options.url ?? 'redis://127.0.0.1:6379');
@@ -168,5 +177,7 @@ export function resolveOptions(options: RedisTransportOptions, given?: Address):
   }
   const connection = connectionOf(options, address);
   const credentials = credentialsOf(options, address);
-  return { address, client, connection, credentials, prefix, frameBytesMax, queueBytesMax, openMsMax };
+  const login = address.password || options.password || options.passwordFile || tls?.cert || tls?.certFile || tls?.pfx;
+  const allowsRemote = insecure || Boolean(login);
+  return { address, client, connection, credentials, prefix, frameBytesMax, queueBytesMax, openMsMax, allowsRemote };
 }

@@ -2,6 +2,7 @@
 import {
   type NodeId,
   type NodeInfo,
+  type OwnNode,
   type Transport,
   TransportError,
   type TransportTrouble,
@@ -9,7 +10,7 @@ import {
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
-import { type ConnectionTarget, connectionTargetOf, textOf } from './connection-target.ts';
+import { type ConnectionTarget, checkProtection, connectionTargetOf, textOf } from './connection-target.ts';
 import type { Credentials } from './credentials.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
 import { detectFailovers } from './failover-detector.ts';
@@ -30,12 +31,13 @@ export interface RedisTransport extends Transport, AsyncDisposable {}
  *
  * If a node sends much to the same receivers, it publishes each frame once, on a channel that only they subscribe to. Frames that are sent
  * while there is no connection are dropped and reported. They are never queued. If `open` cannot connect, it rejects with a
- * `TransportError` (`PAXAKOS_TRANSPORT`). The message names the cause and the remedy.
+ * `TransportError` (`PAXAKOS_TRANSPORT`). The message names the cause and the remedy. If it would use a server beyond loopback without a
+ * password, a client certificate or `insecure`, it rejects with an `InvalidError`, unless `authenticated` wraps the transport.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid. The message names the option.
  * @example
  * ```ts
- * const transport = redisTransport({ url: 'redis://10.0.0.1:6379' });
+ * const transport = redisTransport({ url: 'redis://10.0.0.1:6379', passwordFile: '/run/secrets/redis' });
  * ```
  */
 export function redisTransport(options: RedisTransportOptions = {}): RedisTransport {
@@ -76,7 +78,11 @@ export class OverRedis implements RedisTransport {
     this.#trouble.listener = listener;
   }
 
-  open(self: NodeInfo, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
+  checkProtection(): Promise<void> {
+    return checkProtection(this.#options, AbortSignal.timeout(this.#options.openMsMax));
+  }
+
+  open(self: OwnNode, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
     if (this.#opening !== undefined || this.#closing !== undefined) {
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     }
@@ -108,9 +114,10 @@ export class OverRedis implements RedisTransport {
     return this.close();
   }
 
-  async #open(self: NodeInfo, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
+  async #open(self: OwnNode, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
     const attempt = new OpenAttempt(this.#options.openMsMax, this.#aborting.signal);
     try {
+      if (self.isSealed !== true) await checkProtection(this.#options, attempt.signal);
       const target = await connectionTargetOf(this.#options, attempt.signal);
       await this.#connect(target, attempt, self.id, deliver, cluster);
       this.#sentinels = detectFailovers(target.options, () => this.#reconnect('the sentinels have a new primary'));

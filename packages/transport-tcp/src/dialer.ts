@@ -4,6 +4,7 @@ import { connect as connectTls } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { escapeText, serverNameOf, showText } from '@paxakos/settings';
+import { isLoopback } from '@paxakos/settings/internal';
 import { type Failure, refusal } from './failure.ts';
 import { FrameQueue } from './frame-queue.ts';
 import { watchName } from './moved-name.ts';
@@ -182,9 +183,12 @@ export class Dialer {
     });
     connection.onUnreachable((cause) => {
       const own = context.address === undefined ? 'does not listen' : `listens at ${showAddress(context.address)}`;
+      const loopbackProblem = isLoopback(connection.socket.remoteAddress ?? '::1')
+        ? undefined
+        : context.loopbackProblem;
       context.trouble.refused(
         id,
-        `${showText(id)} cannot reach this node, which ${own}; ${context.loopbackProblem ?? `it reports ${escapeText(cause)}`}`,
+        `${showText(id)} cannot reach this node, which ${own}; ${loopbackProblem ?? `it reports ${escapeText(cause)}`}`,
       );
     });
     this.#isUp = true;

@@ -19,7 +19,7 @@ export class TcpContext {
   readonly connections: Set<TcpConnection> = new Set();
   /** The address at which this node listens, with the actual port. */
   address: string | undefined;
-  /** Explains why other machines cannot reach this node, if the host name of its address has turned out to mean loopback. */
+  /** Explains why other machines cannot reach this node, if it listens on loopback. */
   loopbackProblem: string | undefined;
   readonly #deliver: OpenArguments[1];
 

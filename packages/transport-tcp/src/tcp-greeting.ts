@@ -2,6 +2,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
 import { cleanSetting, showText } from '@paxakos/settings';
+import { keyLengthMin } from '@paxakos/settings/internal/bus-access';
 import { refusal } from './failure.ts';
 import {
   greetingVersion,
@@ -15,7 +16,6 @@ import {
   writeSilence,
 } from './greeting-frames.ts';
 import type { TcpConnection } from './tcp-connection.ts';
-import { keyLengthMin } from './tcp-transport-options.ts';
 import type { TlsCredentials } from './tls-credentials.ts';
 
 const certificateRemedy = 'issue it with that name as a subject alternative name';

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { InvalidError } from '@paxakos/core/contracts';
-import { type PeerAddress, type PeerAddressRules, readPeerAddress, readSwitch, showText } from '@paxakos/settings';
-import { plusRemedy, showPath } from '@paxakos/settings/internal';
+import { type PeerAddress, type PeerAddressRules, readPeerAddress, readSwitch } from '@paxakos/settings';
+import { plusRemedy } from '@paxakos/settings/internal';
+import { keyIn, keyParameters } from '@paxakos/settings/internal/bus-access';
 import { parseEndpoint, socketPathBytesMax } from './parse-endpoint.ts';
 import { listedTcpTransport, type TcpTransport, tcpTransport } from './tcp-transport.ts';
 import type { TcpTransportOptions } from './tcp-transport-options.ts';
@@ -13,7 +13,7 @@ const rules: PeerAddressRules = {
   option: 'address',
   schemes: ['tcp', 'tcp+unix'],
   directoryScheme: 'tcp+unix',
-  parameters: ['keyFile', ...tlsParameters, 'insecure'],
+  parameters: [...keyParameters, ...tlsParameters, 'insecure'],
   remedy:
     'write tcp://ip:port (where this node listens), tcp://id@host:port,id@host:port (every node), or tcp+unix:///directory',
 };
@@ -26,7 +26,7 @@ const rules: PeerAddressRules = {
  * - `tcp+unix:///run/app`: the node `a` listens at `/run/app/a.sock`.
  *
  * The parameters name files: `?keyFile=…` for the `key` option, and `?tlsCa=…&tlsCert=…&tlsKey=…` for the `tls` option.
- * `?insecure` sets the option of that name.
+ * `?sharedKey=…` contains the key itself, and `?insecure` sets the option of that name.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed, or if the key file cannot be read.
  * @example
@@ -64,8 +64,8 @@ function inDirectory(directory: string): TcpTransportOptions {
 }
 
 function secretsOf(parameters: PeerAddress['parameters']): TcpTransportOptions {
-  const { keyFile } = parameters;
-  const key = keyFile === undefined ? {} : { key: readKey(keyFile) };
+  const text = keyIn(parameters);
+  const key = text === undefined ? {} : { key: text };
   if (!tlsParameters.some((name) => name in parameters)) return key;
   const fileOf = (name: (typeof tlsParameters)[number]): (() => Promise<string>) => {
     const path = parameters[name];
@@ -77,18 +77,4 @@ function secretsOf(parameters: PeerAddress['parameters']): TcpTransportOptions {
     throw new InvalidError(`address: ${name}`, undefined, `TLS needs ${tlsParameters.join(', ')}`, 'is missing');
   };
   return { ...key, tls: { ca: fileOf('tlsCa'), cert: fileOf('tlsCert'), key: fileOf('tlsKey') } };
-}
-
-function readKey(path: string): string {
-  try {
-    return readFileSync(path, 'utf8').trim();
-  } catch (error) {
-    const problem = `is ${showPath(path)}, which cannot be read (${(error as NodeJS.ErrnoException).code})${path.startsWith('/') ? '' : ` in ${showText(process.cwd())}`}`;
-    throw new InvalidError(
-      'address: keyFile',
-      undefined,
-      `pass the path of a file that contains the key, such as one from "paxakos key bus.key"${plusRemedy(path)}`,
-      problem,
-    );
-  }
 }

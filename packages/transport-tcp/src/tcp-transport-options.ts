@@ -1,6 +1,7 @@
 import type { LookupFunction } from 'node:net';
 import { InvalidError, type NodeInfo } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
+import { keyLengthMin } from '@paxakos/settings/internal/bus-access';
 import { checkedEndpoint } from './parse-endpoint.ts';
 import { frameBytesMax } from './tcp-connection.ts';
 import type { TlsOptions } from './tls-credentials.ts';
@@ -54,8 +55,6 @@ export interface TcpTransportOptions {
 /** The options with their defaults. */
 export type CheckedTcpOptions = TcpTransportOptions &
   Required<Pick<TcpTransportOptions, 'addressOf' | 'queuedBytesMax' | 'silenceMs'>>;
-
-export const keyLengthMin = 32;
 
 /** Returns the options with their defaults. Throws an `InvalidError` if an option is unknown or invalid. */
 export function checkedTcpOptions(options: TcpTransportOptions): CheckedTcpOptions {

@@ -12,7 +12,7 @@ const ignore = (): void => {};
 
 test('H127 open: refuses to listen beyond loopback without a key, and names the line to add', async (t) => {
   const message =
-    /without a key or TLS.*"paxakos key.*add \?keyFile=bus\.key to the bus address, which is tcp:\S+:0 if/;
+    /without a key or TLS.*"paxakos key.*add \?keyFile=bus\.key to the bus address.*no bus address, it is tcp:\S+:0\./;
   const expected = { code: 'PAXAKOS_INVALID', message };
   const addresses = [listen, 'tcp://[::]:0', 'tcp://0:0', 'tcp://a@0.0.0.0:0', `${listen}?insecure=false`];
   for (const transport of [tcpTransport(), ...addresses.map((address) => transportFromUrl(address))]) {

@@ -24,7 +24,7 @@ const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
  *   are written as `%XX`.
  * - `zmq+ipc:///run/app`: the node `a` listens at `/run/app/a.sock`.
  *
- * An address cannot contain keys. So beyond loopback, wrap the transport in `authenticated`, or add `?insecure`.
+ * Beyond loopback, wrap the transport in `authenticated`, as `paxakos` does for an address with a key, or add `?insecure`.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed.
  * @example

@@ -10,6 +10,7 @@ import {
 } from '@paxakos/core/contracts';
 import { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
+import { keyRemedy } from '@paxakos/settings/internal/bus-access';
 import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 import { keyOf } from './curve-key-pair.ts';
@@ -65,9 +66,7 @@ export function listedZmqTransport(options: ZmqTransportOptions, listed: readonl
   return new Zmq(resolveOptions(options), listed);
 }
 
-const openRemedy =
-  'pass curve to zmqTransport(), or wrap the transport in authenticated(). ' +
-  'If only trusted processes reach the port, add ?insecure to the bus address, or pass insecure: true';
+const openRemedy = `${keyRemedy}. zmqTransport() takes the options curve and insecure, or the wrapper authenticated()`;
 
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;

@@ -53,9 +53,9 @@ export interface Transport {
   open(self: OwnNode, deliver: (frame: Uint8Array, sender?: NodeId) => void, cluster: string): Promise<void>;
   /**
    * Makes the check of `open` that the transport admits no strangers from other machines, but opens nothing. So a node can refuse to start before it
-   * writes to its storage, or replaces another process. A transport that does not listen omits this method, and so does a wrapper that seals frames.
+   * writes to its storage, or replaces another process. A wrapper that seals frames omits this method.
    *
-   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the transport would listen beyond loopback without protection.
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the transport would listen, or use a broker, beyond loopback without protection.
    */
   checkProtection?(self: NodeInfo): Promise<void>;
   /**

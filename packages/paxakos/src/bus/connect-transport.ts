@@ -3,6 +3,7 @@ import { connectTransport as connectWith } from '@paxakos/core/connect';
 import { splitAddress } from '@paxakos/settings';
 import { isUrl } from '@paxakos/settings/internal';
 import { transportFromUrl } from '@paxakos/transport-tcp';
+import { withKey } from './keyed-address.ts';
 import { loadAdapter } from './load-adapter.ts';
 import { loadPackage } from './load-package.ts';
 
@@ -11,7 +12,7 @@ const remedy =
 
 /**
  * Creates the transport for a bus address. The node opens the transport when it starts. White space and quotes around the address are
- * ignored.
+ * ignored. With `?keyFile=`, a transport over NATS, Redis or ZeroMQ encrypts and authenticates its frames with that key.
  *
  * `tcp:` and `tcp+unix:` addresses need no other package. `nats:` addresses need `@nats-io/transport-node`, `redis:` addresses need
  * `ioredis`, and `zmq+…:` addresses need `zeromq`. `memory:NAME` is a network within this process,
@@ -24,14 +25,15 @@ const remedy =
  * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the package is missing or does not load. The message says what to do.
  * @example
  * ```ts
- * const transport = await connectTransport('nats://10.0.0.1:4222');
+ * const transport = await connectTransport('nats://10.0.0.1:4222?keyFile=bus.key');
  * ```
  */
 export function connectTransport(address: string): Promise<Transport>;
 /** Creates the transport for a bus address in a `URL` object. */
 export function connectTransport(address: string | URL): Promise<Transport>;
 export async function connectTransport(address: string | URL): Promise<Transport> {
-  return await connectWith(address, { load });
+  const { scheme, rest } = addressPartsOf(address);
+  return await withKey(`${scheme}:${rest}`, (text) => connectWith(text, { load }));
 }
 
 async function load(name: string): Promise<object | undefined> {

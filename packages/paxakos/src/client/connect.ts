@@ -80,7 +80,7 @@ export async function connect<
  * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, or if no member is ready within 30 s.
  * @example
  * ```ts
- * await using client = await connect({ transport: 'nats://10.0.0.1:4222', members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] });
+ * await using client = await connect({ transport: 'nats://10.0.0.1:4222?keyFile=bus.key', members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] });
  * await client.locks.using('report', async (lock) => write(lock.token));
  * ```
  */
@@ -107,7 +107,7 @@ export async function connect(options: ClientOptions): Promise<object> {
   if (isAddress(transport) && addressPartsOf(transport).scheme === 'zmq+tcp' && rest.id === undefined) {
     const remedy =
       'members reach a client only if their address lists it; list the client there and pass its id, or use tcp://';
-    throw new InvalidError('transport', transport, remedy, 'is a zmq+tcp address');
+    throw new InvalidError('transport', undefined, remedy, 'is a zmq+tcp address');
   }
   const { clock = systemClock, onEvent } = rest;
   // Validate the logger before anything is opened. The real log is created at the first event, which provides the id of the client.

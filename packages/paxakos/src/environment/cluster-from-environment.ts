@@ -2,7 +2,14 @@ import { hostname } from 'node:os';
 import { InvalidError, type Member } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { splitAddress } from '@paxakos/settings';
-import { clusterNameOf, clusterSettingsOf, contactsOf, formatLimitOf, foundersOf } from './cluster-settings.ts';
+import {
+  clusterNameOf,
+  clusterSettingsOf,
+  contactsOf,
+  formatLimitOf,
+  foundersOf,
+  withBusKey,
+} from './cluster-settings.ts';
 import { ownNames } from './own-names.ts';
 import { type Environment, type Setting, SettingSource } from './setting-source.ts';
 
@@ -10,7 +17,7 @@ import { type Environment, type Setting, SettingSource } from './setting-source.
 export interface ClusterOfClient {
   /** From `PAXAKOS_MEMBERS`, or else from `PAXAKOS_SERVICE` and `PAXAKOS_REPLICAS`. */
   readonly members: readonly Member[];
-  /** From `PAXAKOS_BUS` or `PAXAKOS_BUS_FILE`; by default TCP, if the members have addresses. */
+  /** From `PAXAKOS_BUS` or `PAXAKOS_BUS_FILE`; by default TCP, if the members have addresses. It contains the key of `PAXAKOS_BUS_KEY`. */
   readonly transport: string;
   /** From `PAXAKOS_CLUSTER`. */
   readonly cluster?: string;
@@ -109,7 +116,7 @@ function ofClient(source: SettingSource): ClusterOfClient {
   // Replace the member's listen address with the member list, so that the client binds no port. Keep the query parameters of the address, because
   // they contain the keys that secure the connections.
   const transport = checkedBus(source, bus, list).replace(listening, (own) => list ?? own);
-  return { members, transport, ...clusterNameOf(source) };
+  return { members, transport: withBusKey(source, transport), ...clusterNameOf(source) };
 }
 
 function checkedBus(source: SettingSource, bus: Setting | undefined, busDefault: string | undefined): string {

@@ -2,6 +2,8 @@
 import { InvalidError, type Member } from '@paxakos/core/contracts';
 import { cleanSetting, readHost, showText } from '@paxakos/settings';
 import { hostText } from '@paxakos/settings/internal';
+import { checkedKey, keyParameters } from '@paxakos/settings/internal/bus-access';
+import { queryOf } from '../bus/keyed-address.ts';
 import { bothSet, integerOf, type Setting, type SettingSource, withoutLogin, wrongSetting } from './setting-source.ts';
 
 /** The identity of a member, and how it reaches its cluster. */
@@ -11,6 +13,7 @@ export interface ClusterSettings {
   readonly address?: string;
   readonly cluster?: string;
   readonly formatVersionMax?: number;
+  /** The bus address that is set, with the key of `PAXAKOS_BUS_KEY`. */
   readonly bus: Setting | undefined;
   /** The bus address to use if `bus` is not set: the TCP address at which this member listens, if it has one. */
   readonly busDefault: string | undefined;
@@ -33,12 +36,24 @@ const leftover = /^[[("'$]|[\])"']$|[;|]|\s#|\$[{(]/;
 /** Reads the settings of a member on the machine `host`. Throws an `InvalidError` if one is missing or invalid. */
 export function clusterSettingsOf(source: SettingSource, host: string): ClusterSettings {
   const service = source.get('--service');
+  const { busDefault, ...identity } =
+    service === undefined ? listedIdentity(source) : podIdentity(source, service, host);
+  const bus = source.secret('--bus');
   return {
-    ...(service === undefined ? listedIdentity(source) : podIdentity(source, service, host)),
-    bus: source.secret('--bus'),
+    ...identity,
+    bus: bus && { ...bus, text: withBusKey(source, bus.text) },
+    busDefault: busDefault && withBusKey(source, busDefault),
     ...clusterNameOf(source),
     ...formatLimitOf(source),
   };
+}
+
+/** Adds the key of `PAXAKOS_BUS_KEY` or `PAXAKOS_BUS_KEY_FILE` to a bus address, unless the address has a key, or stays in this process. */
+export function withBusKey(source: SettingSource, address: string): string {
+  const hasKey = keyParameters.some((name) => queryOf(address).has(name));
+  const key = hasKey || /^memory:/i.test(address) ? undefined : source.secret('--bus-key');
+  if (key === undefined) return address;
+  return `${address}${address.includes('?') ? '&' : '?'}sharedKey=${encodeURIComponent(checkedKey(key.name, key.text))}`;
 }
 
 export function clusterNameOf(source: SettingSource): Pick<ClusterSettings, 'cluster'> {

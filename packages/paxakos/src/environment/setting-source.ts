@@ -21,8 +21,8 @@ const strictUtf8: Decode = (bytes) => new TextDecoder('utf-8', { fatal: true }).
 /** Returns the name of the environment variable for a flag, such as `PAXAKOS_ADMIN_PORT` for `--admin-port`. */
 const variableOf = (flag: string): string => `PAXAKOS_${flag.slice(2).replaceAll('-', '_').toUpperCase()}`;
 
-/** A token may contain any character. The storage judges a directory itself, because only it knows whether data lies under that name. */
-const takesAnyText = ['--token', '--data'];
+/** A token or a key may contain any character. The storage judges a directory itself, because only it knows whether data lies under that name. */
+const takesAnyText = ['--token', '--bus-key', '--data'];
 
 /** Docker's `--env-file` and systemd keep a comment at the end of a line in the value. The error does not show the value, which may be a secret. */
 function refuseComment(name: string, typed: string): void {

@@ -57,10 +57,13 @@ test.serial(
       /127\.0\.0\.1:1 .*check the servers option/,
     );
     t.regex(
-      await refusal(t, { servers: 'nats://no.such.host.invalid', openMsMax }),
+      await refusal(t, { servers: 'nats://no.such.host.invalid', insecure: true, openMsMax }),
       /no\.such\.host.*check the servers option/,
     );
-    t.regex(await refusal(t, { servers: 'nats://nkey.monkey.invalid', openMsMax }), /monkey.*check the servers option/);
+    t.regex(
+      await refusal(t, { servers: 'nats://nkey.monkey.invalid', insecure: true, openMsMax }),
+      /monkey.*check the servers option/,
+    );
   },
 );
 

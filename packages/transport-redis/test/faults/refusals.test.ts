@@ -73,7 +73,7 @@ test('open: rejects after openMsMax if the address is unreachable, and the error
     t.regex(message, remedy);
     t.regex(message, /ECONNREFUSED/);
   }
-  const unknown = await refusal(t, { url: 'redis://no.such.host.invalid', openMsMax });
+  const unknown = await refusal(t, { url: 'redis://no.such.host.invalid', insecure: true, openMsMax });
   t.regex(unknown, /no\.such\.host\.invalid:6379 cannot be reached.*check the url option/);
 });
 

@@ -124,17 +124,21 @@ test('trouble: a node that restarts, even behind a proxy, and a name that does n
   );
 });
 
-test('trouble: a member whose own name means loopback says so if a peer on another machine is down', async (t) => {
-  // The resolver reads this name as 127.0.0.1, and no packet to 0.0.0.0 leaves the machine.
-  const [a, literal] = [await openPeer(t, 'a', { listen: 'tcp://127.1:0' }), await openPeer(t, 'a')];
+test('trouble: a member that listens on loopback says so if a peer on another machine is down', async (t) => {
   const port = await freePort();
+  // No packet to 0.0.0.0 leaves the machine, and the resolver reads the name 127.1 as 127.0.0.1.
   const remote = { id: 'b', address: `tcp://0.0.0.0:${port}` };
-  t.regex(
-    await refusalOf(a, 'b', () => a.transport.send([remote], Uint8Array.of(1))),
-    /ECONNREFUSED\): this member listens only on loopback, because its name "127.1" resolves to 127.0.0.1 .*\/etc\/hosts/,
-  );
-  await refused(a, { id: 'c', address: `tcp://127.0.0.1:${port}` }, /start the node/);
-  await refused(literal, remote, /start the node/);
+  for (const [host, advice] of [
+    ['127.1', /because its name "127.1" resolves to 127.0.0.1 .*\/etc\/hosts/],
+    ['localhost', /because its name "localhost" resolves to /],
+    ['127.0.0.1', /at 127.0.0.1: write the IP address of its machine/],
+  ] as const) {
+    const a = await openPeer(t, 'a', { listen: `tcp://${host}:0` });
+    const reason = await refusalOf(a, 'b', () => a.transport.send([remote], Uint8Array.of(1)));
+    t.regex(reason, /ECONNREFUSED\): this member listens only on loopback/);
+    t.regex(reason, advice);
+    await refused(a, { id: 'c', address: `tcp://127.0.0.1:${port}` }, /start the node/);
+  }
 });
 
 test('checkedAddress: returns the clean address, and refuses one without a scheme or of another bus', (t) => {

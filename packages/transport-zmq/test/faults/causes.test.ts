@@ -102,7 +102,7 @@ test('H127 open: listens beyond loopback only with curve, authenticated or insec
     t.teardown(() => transport.close());
     return transport.open({ id: 'a', address: bind }, () => {}, 'main');
   };
-  const expected = { code: 'PAXAKOS_INVALID', message: /without keys.*pass curve.*add \?insecure/ };
+  const expected = { code: 'PAXAKOS_INVALID', message: /without keys.*keyFile.*options curve and insecure/ };
   await t.throwsAsync(open(zmqTransport()), expected);
   for (const address of ['*:*', '[::]:*', 'a@*:7000'])
     await t.throwsAsync(open(transportFromUrl(`zmq+tcp://${address}`)), expected);

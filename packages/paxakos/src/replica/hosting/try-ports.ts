@@ -7,7 +7,8 @@ import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@pa
 import { cleanNames } from '@paxakos/core/internal';
 import { pause, realTimers } from '@paxakos/core/plugin-kit';
 import { holderOf } from '@paxakos/storage-fs/internal';
-import { addressPartsOf, connectTransport, isAddress } from '../../bus/connect-transport.ts';
+import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
+import type { KeyedTransport } from '../../bus/keyed-address.ts';
 import { type Notice, noticeIn } from '../folder/replicas-folder.ts';
 import type { MemberOptions } from '../replica-options.ts';
 
@@ -17,7 +18,8 @@ const pauseMsMax = 200;
 
 /** Returns a digest of the bus options, and the port of the bus. The host publishes both, so that `tryPorts` in a new process can compare them. */
 export function busNotice(member: MemberOptions, bus: Transport | undefined): Pick<Notice, 'bus' | 'busPort'> {
-  const { address, endpoint } = (bus ?? {}) as { readonly address?: unknown; readonly endpoint?: unknown };
+  const listener = (bus as KeyedTransport | undefined)?.inner ?? bus ?? {};
+  const { address, endpoint } = listener as { readonly address?: unknown; readonly endpoint?: unknown };
   return { bus: digestOf(member), busPort: portOf(address ?? endpoint) };
 }
 
@@ -42,11 +44,10 @@ export async function tryPorts(directory: string, member: MemberOptions, signal:
   }
 }
 
-/** Rejects if the bus would admit strangers. The running host proves nothing here, because a host of 0.10.2 accepts such a bus. */
+/** Rejects if the bus would admit strangers. The running host proves nothing here, because it may have other options, or run an older release. */
 async function checkProtection(member: MemberOptions): Promise<void> {
   const { transport } = member;
   try {
-    if (isAddress(transport) && !['tcp', 'zmq+tcp'].includes(addressPartsOf(transport).scheme)) return;
     const bus = isAddress(transport) ? await connectTransport(transport) : transport;
     await bus?.checkProtection?.(identityOf(member).self);
   } catch (error) {
