@@ -13,7 +13,7 @@ import { isShortage, storageErrors } from './storage-errors.ts';
 
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { isTestRun } from './directory/test-run.ts';
-export { hasAddressRoom } from './files/address-room.ts';
+export { hasAddressRoom, threadAddressMb } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
 export { type ClaimIdentity, deleteClaims, localClaimOf, touchClaims } from './lock/claim-file.ts';
 export { holderOf } from './lock/directory-lock.ts';

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { dataFolder, isVerifying, livenessMs, skipUnless } from '@paxakos/testing';
+import { cases, dataFolder, isVerifying, livenessMs, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 
 const paxakos = new URL('../../src/index.js', import.meta.url).href;
@@ -232,20 +232,30 @@ test.serial('startReplica: loads a module anew that has failed to load before', 
   t.like(await run(t, { before, seen: "(await import('./late.mjs')).default" }), { seen: 5, isMainThread: false });
 });
 
-skipUnless(
-  process.platform === 'linux',
-  'Linux',
-  test.serial,
-)('H107 a ulimit -v that leaves no room for a thread does not abort the process', async (t) => {
-  const before = `const used = /VmSize:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] * 1024;
-      process.on('worker', () => lines.push('a thread has started'));
-      const limits = ['--core=0', '--as=' + (used + 150 * 2 ** 20)];
-      (await import('node:child_process')).execFileSync('prlimit', ['--pid=' + process.pid, ...limits])`;
-  // Otherwise, glibc gives 64 MiB of the room to each of Node's own threads at its first `malloc`, and the heap gets only the remainder.
-  const { isMainThread, log } = await run(t, { before, seen: '0', env: { MALLOC_ARENA_MAX: '1' } });
-  t.true(isMainThread);
-  t.regex(log, /ulimit -v/);
-  t.notRegex(log, /a thread has started/);
+const onLinux = skipUnless(process.platform === 'linux', 'Linux', test.serial);
+
+/** Returns code that lowers `ulimit -v`, so that this many megabytes stay free. */
+const leaving = (megabytes: number): string =>
+  `const used = /VmSize:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] * 1024;
+  process.on('worker', () => lines.push('a thread has started'));
+  const limits = ['--core=0', '--as=' + (used + ${megabytes} * 2 ** 20)];
+  (await import('node:child_process')).execFileSync('prlimit', ['--pid=' + process.pid, ...limits])`;
+
+for (const megabytes of cases([300], [150, 400, 700, 900, 1_400]))
+  onLinux(
+    `H107 a ulimit -v that leaves ${megabytes} MB starts no thread, and does not abort the process`,
+    async (t) => {
+      // Otherwise, glibc gives 64 MiB of the room to each of Node's own threads at its first `malloc`, and the heap gets only the remainder.
+      const env = { MALLOC_ARENA_MAX: '1' };
+      const { isMainThread, log } = await run(t, { before: leaving(megabytes), seen: '0', env });
+      t.true(isMainThread);
+      t.regex(log, /ulimit -v/);
+      t.notRegex(log, /a thread has started/);
+    },
+  );
+
+onLinux('H107 a ulimit -v that leaves 3 GB has room for the threads', async (t) => {
+  t.like(await run(t, { before: leaving(3_000), seen: '0' }), { isMainThread: false });
 });
 
 test('require.main: without process.mainModule, a module that needs it runs in its process, with a warning', async (t) => {

@@ -6,8 +6,6 @@ import { PoolProbe } from './pool-probe.ts';
 
 /** The maximum number of threads. Each takes about 9 MB. If all are busy, calls wait in a queue. */
 const threadsMax = 8;
-/** The free address space that a new thread requires, in MB. The thread takes about 90 MB, and the rest is left for the heap of the process. */
-const addressSpaceMb = 160;
 /** Another thread starts if a call has waited this many milliseconds. The log must not wait for the syncs of a snapshot. */
 const growDelayMs = 2;
 /** The interval between two sweeps, in milliseconds. A sweep ends the threads that have had no call since the previous sweep. */
@@ -95,7 +93,7 @@ export class FileThreads {
     const noteFailure = (error: unknown): undefined => {
       mayStartLater = isShortage(error) || codeOf(error) === 'ERR_WORKER_INIT_FAILED';
     };
-    const thread = hasAddressRoom(addressSpaceMb) ? await FileThread.start().catch(noteFailure) : undefined;
+    const thread = hasAddressRoom(1) ? await FileThread.start().catch(noteFailure) : undefined;
     if (thread !== undefined) {
       this.#count += 1;
       this.#release(thread);

@@ -1,7 +1,7 @@
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { pause, realTimers, whenAborted } from '@paxakos/core/plugin-kit';
-import { hasAddressRoom } from '@paxakos/storage-fs/internal';
+import { hasAddressRoom, threadAddressMb } from '@paxakos/storage-fs/internal';
 import { firstLineOf } from '../../member/first-line.ts';
 import { loadMsMax } from '../../member/load-member.ts';
 import { currentProcessContext } from '../../member/process-context.ts';
@@ -19,11 +19,6 @@ import type { ThreadTask } from './thread-task.ts';
 
 /** Reserve only 64 MB of virtual memory for the thread's code. The default is 512 MB, and the whole process aborts if that exceeds `ulimit -v`. */
 const resourceLimits = { codeRangeSizeMb: 64 };
-/**
- * The virtual memory that must be free before a thread starts, in MB. The thread takes about 550 MB, including its heap, its file
- * I/O threads and their `malloc` arenas.
- */
-const addressesMb = 640;
 /** The number of threads that are still loading, and so have not reserved their virtual memory yet. */
 let loadingCount = 0;
 
@@ -37,8 +32,8 @@ const topLevelRemedy = 'make sure that each top-level await in the module and it
  */
 export async function hostOnThread(task: ThreadTask, maps: object, context: HostContext): Promise<string | undefined> {
   const { signal, connected, report, log } = context;
-  if (!hasAddressRoom(addressesMb * (loadingCount + 1)))
-    return `its thread needs ${addressesMb} MB of additional virtual memory; raise ulimit -v (LimitAS in systemd)`;
+  if (!hasAddressRoom(loadingCount + 1))
+    return `its thread needs ${threadAddressMb} MB of additional virtual memory; raise ulimit -v (LimitAS in systemd)`;
   let worker: Worker;
   try {
     worker = newThread(task, maps, connected.aborted);
