@@ -119,6 +119,14 @@ function tooOld(type: string, older: readonly NodeId[], { node: { versions }, st
   return error;
 }
 
+/** Describes what an entry waits for. `admitType` asks the other members only after a read, which needs a current state and a majority. */
+function awaitedFor(type: string, { node: { status } }: InternalHost): string {
+  if (status === 'lagging' || status === 'disoriented') return 'this member, which is catching up';
+  return status === 'cutOff'
+    ? 'a majority'
+    : `the other members to confirm that they handle the type ${showText(type)}`;
+}
+
 const retryDefault = backoff();
 
 /**
@@ -175,7 +183,7 @@ function holdBack(host: InternalHost, types: readonly string[], admit: (type: st
         ? queue.run<unknown, Commit<unknown>>({
             options,
             value: admitted(entry.type, options),
-            awaited: () => `the other members to confirm that they handle the type ${showText(entry.type)}`,
+            awaited: () => awaitedFor(entry.type, host),
             pass: () => next(entry, options),
           })
         : next(entry, options),
