@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { thrownText } from '@paxakos/core/internal';
+import { reasonOf } from '@paxakos/core/internal';
 import { holderOf } from '@paxakos/storage-fs/internal';
 import { inspectDirectory } from '@paxakos/storage-fs/internal/inspect';
 import { type Codec, loadMember } from 'paxakos';
@@ -83,6 +83,7 @@ async function runTrial(trial: Trial, code: Code, hasOutcomes: boolean): Promise
 }
 
 function withCauses(error: unknown, causesMax = 3): string {
-  const { message = thrownText(error), cause } = Object(error) as Partial<Error>;
+  const message = reasonOf(error);
+  const { cause } = Object(error) as Partial<Error>;
   return cause === undefined || causesMax === 0 ? message : `${message} (${withCauses(cause, causesMax - 1)})`;
 }

@@ -1,5 +1,5 @@
 import type { Codec } from '@paxakos/core/contracts';
-import { encodeWithin, thrownText } from '@paxakos/core/internal';
+import { encodeWithin, isError, reasonOf, thrownText } from '@paxakos/core/internal';
 import { thrownFields } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined/combined-state.ts';
@@ -96,7 +96,7 @@ function causeOf(thrown: unknown): { readonly name: string; readonly message: st
   const known = text(code);
   return {
     name: text(name) ?? 'Error',
-    message: text(message) ?? thrownText(thrown).slice(0, textLengthMax),
+    message: text(isError(thrown) ? reasonOf(thrown) : message) ?? thrownText(thrown).slice(0, textLengthMax),
     ...(known && { code: known }),
   };
 }

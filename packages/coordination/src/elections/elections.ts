@@ -1,5 +1,5 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
-import { isError, OpenCalls, thrownText } from '@paxakos/core/internal';
+import { OpenCalls, thrownText } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { checkedLeaseNames } from '@paxakos/leaser/internal';
 import {
@@ -275,8 +275,7 @@ function isOutage(error: unknown): boolean {
 }
 
 function jobTrouble(name: string, error: unknown): CommunicatorTrouble {
-  const text = isError(error) ? `${error.name}: ${error.message}` : thrownText(error);
-  const problem = `the job of the election ${JSON.stringify(name)} has failed at the end of its term (${text})`;
+  const problem = `the job of the election ${JSON.stringify(name)} has failed at the end of its term (${thrownText(error)})`;
   return {
     type: 'warning',
     reason: `${problem}. This process remains a candidate unless it has withdrawn. Pass the signal of the term to the calls of the job`,

@@ -5,13 +5,38 @@ import { fieldNamesOf, fieldOf, thrownFields } from '../plugin-kit/thrown-fields
 /** A log line names at most this many causes, each with at most this many characters. The limit also ends a cycle of causes. */
 const causesMax = 4;
 const causeLengthMax = 300;
+/** `thrownErrors` unwraps at most this many errors of disposals, which also ends a cycle. */
+const disposalsMax = 1_000;
 
 const noText = 'a value without a text';
 /** An object that has no field to show is described by the names of this many of its fields. */
 const namesMax = 6;
 
+/** Stands between the texts of the `thrownErrors`. */
+export const disposalJoint = '; then a disposal threw ';
+
+/** Compilers have a `SuppressedError` of their own for older targets, so the class does not tell. */
+const isSuppressed = (thrown: unknown): boolean => fieldOf(thrown, 'name') === 'SuppressedError' && isError(thrown);
+
+/**
+ * Returns the values that were thrown, in their order. If a block throws and its `using` throws too, the runtime wraps both errors in a
+ * `SuppressedError`, whose own message says nothing. Any other value stands for itself.
+ */
+export function thrownErrors(thrown: unknown): readonly unknown[] {
+  const errors = [thrown];
+  for (let count = 0; count < disposalsMax; count += 1) {
+    const at = errors.findIndex(isSuppressed);
+    if (at === -1) break;
+    errors.splice(at, 1, fieldOf(errors[at], 'suppressed'), fieldOf(errors[at], 'error'));
+  }
+  // The first error explains the failure, and the disposals often fail only because of it.
+  return errors.slice(0, causesMax);
+}
+
 /** Returns a readable text for any thrown value. Of an object that is no `Error`, it shows only the `thrownFields`. */
-export function thrownText(error: unknown): string {
+export const thrownText = (thrown: unknown): string => thrownErrors(thrown).map(textOf).join(disposalJoint);
+
+function textOf(error: unknown): string {
   try {
     if (isPaxakosError(error)) return error.message;
     const fields = thrownFields(error);
@@ -29,8 +54,9 @@ export function thrownText(error: unknown): string {
   }
 }
 
-/** Returns the message of an error, and the `thrownText` of any other value. */
-export const reasonOf = (error: unknown): string => (isError(error) ? error.message : thrownText(error));
+/** Returns the message of an error, and the `thrownText` of a `SuppressedError` or of any other value. */
+export const reasonOf = (error: unknown): string =>
+  isError(error) && !isSuppressed(error) ? error.message : thrownText(error);
 
 /** Returns the text that an object gives itself, or `''`. The text of an array, a buffer or a function would be its whole content. */
 function ownTextOf(value: unknown): string {
@@ -55,10 +81,11 @@ function fieldsText(value: object, fields: object): string {
 }
 
 /**
- * Returns the direct causes of an error: its `cause`, and the `errors` of an `AggregateError`. For example, a failed connection to a host name with
+ * Returns the direct causes of an error: its `cause`, the `errors` of an `AggregateError`, or those of a `SuppressedError`. For example, a failed connection to a host name with
  * several addresses is an `AggregateError` whose own message is empty.
  */
 export function causesOf(error: unknown): readonly unknown[] {
+  if (isSuppressed(error)) return thrownErrors(error);
   try {
     const { cause, errors } = Object(error) as Partial<AggregateError>;
     return [...(cause === undefined ? [] : [cause]), ...(Array.isArray(errors) ? errors.slice(0, causesMax) : [])];

@@ -33,7 +33,7 @@ export { longMsMax } from '../plugin-kit/checked-ms.ts';
 export { fieldOf } from '../plugin-kit/thrown-fields.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
 export { abortable } from './abortable.ts';
-export { causesOf, causesText, reasonOf, thrownText } from './causes.ts';
+export { causesOf, causesText, disposalJoint, reasonOf, thrownErrors, thrownText } from './causes.ts';
 export { cleanNames } from './clean-names.ts';
 export { Estimate } from './estimate.ts';
 export {

@@ -1,7 +1,7 @@
 // Goal: any thrown value gets a short text that explains the failure, and reveals no credentials. Method: a table of values.
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
-import { causesText, thrownText } from '../../src/internal/index.ts';
+import { causesText, reasonOf, thrownText } from '../../src/internal/index.ts';
 import { thrownFields } from '../../src/plugin-kit/index.ts';
 
 const refuse = (): never => {
@@ -14,6 +14,10 @@ const revoked = Proxy.revocable({}, {});
 revoked.revoke();
 
 const texts: Readonly<Record<string, readonly [thrown: unknown, text: string]>> = {
+  'an error that a disposal has suppressed': [
+    new SuppressedError(new TypeError('not closed'), { status: 402, headers }, 'suppressed'),
+    '{ status: 402, … }; then a disposal threw TypeError: not closed',
+  ],
   'a plain object': [{ error: 'card declined', status: 402 }, '{ status: 402, error: "card declined" }'],
   'an object with other fields': [{ item: 'tea', left: 0, retry: false }, '{ item: "tea", left: 0, retry: false }'],
   'an object with a message': [{ message: 'declined', code: 'E1', status: 402 }, 'declined (E1) { status: 402 }'],
@@ -84,4 +88,17 @@ test('thrownText: shows only the first fields of a large object', (t) => {
 test('causesText: describes a cause that is no error', (t) => {
   const error = new Error('failed', { cause: { status: 402, headers } });
   t.is(causesText('failed', error), '. Cause: { status: 402, … }');
+});
+
+test('a SuppressedError shows both errors, also as a cause, and their causes', (t) => {
+  const both = new SuppressedError(new Error('not closed', { cause: 'busy' }), new Error('failed'), 'suppressed');
+  t.is(reasonOf(both), 'Error: failed; then a disposal threw Error: not closed');
+  t.is(causesText(thrownText(both), both), '. Cause: busy');
+  t.regex(causesText('outer', new Error('outer', { cause: both })), /failed.*not closed/);
+});
+
+test('a SuppressedError that contains itself has a short text', (t) => {
+  const cyclic = new SuppressedError(undefined, undefined, 'suppressed');
+  Object.assign(cyclic, { error: cyclic, suppressed: cyclic });
+  t.true(thrownText(cyclic).length < 1_000);
 });

@@ -1,6 +1,6 @@
 // A logger such as pino writes all of an error. An error of an HTTP client, and a response that is thrown or is a cause, have the credentials of the
 // request in their nested values. So a logger gets an error itself only if all of it is safe to show, and otherwise a copy of the safe parts.
-import { fieldOf } from '@paxakos/core/internal';
+import { fieldOf, thrownErrors } from '@paxakos/core/internal';
 import { thrownFields } from '@paxakos/core/plugin-kit';
 import { stackOf } from './error-details.ts';
 
@@ -29,7 +29,10 @@ function copyOf(error: Error, depth: number): Error {
   }
   // pino takes the type of an error from its constructor.
   parts['constructor'] = fieldOf(error, 'constructor');
-  const [cause, errors] = [fieldOf(error, 'cause'), fieldOf(error, 'errors')];
+  const cause = fieldOf(error, 'cause');
+  // Loggers know the `errors` of an `AggregateError`, but not the two errors of a `SuppressedError`.
+  const thrown = thrownErrors(error);
+  const errors = thrown.length > 1 ? thrown : fieldOf(error, 'errors');
   if (cause !== undefined && depth < depthMax) parts['cause'] = loggedError(cause, depth + 1);
   if (Array.isArray(errors) && depth < depthMax)
     parts['errors'] = errors.slice(0, errorsMax).map((each) => loggedError(each, depth + 1));

@@ -1,4 +1,4 @@
-import { causesOf, thrownText } from '@paxakos/core/internal';
+import { causesOf, disposalJoint, thrownErrors, thrownText } from '@paxakos/core/internal';
 import { thrownFields } from '@paxakos/core/plugin-kit';
 import { relativeFrames } from './relative-frames.ts';
 
@@ -54,8 +54,15 @@ function messagesOf(error: unknown): readonly string[] {
   return texts.length > textsMax ? texts.toSpliced(2, texts.length - textsMax + 1, '…') : texts;
 }
 
-/** Returns the text of any thrown value, with its causes. Short messages stay whole, and long ones share the remaining bytes. */
-export function textOf(error: unknown, bytesMax: number = errorBytesMax): string {
+/** Returns the text of any thrown value. If a disposal has thrown too, the errors share the bytes equally. */
+export function textOf(thrown: unknown, bytesMax: number = errorBytesMax): string {
+  const errors = thrownErrors(thrown);
+  const share = (bytesMax - (errors.length - 1) * disposalJoint.length) / errors.length;
+  return errors.map((error) => chainTextOf(error, Math.floor(share))).join(disposalJoint);
+}
+
+/** Returns the text of an error with its causes. Short messages stay whole, and long ones share the remaining bytes. */
+function chainTextOf(error: unknown, bytesMax: number): string {
   try {
     const texts = [...messagesOf(error)];
     let left = bytesMax - (texts.length - 1) * joint.length;
@@ -70,9 +77,9 @@ export function textOf(error: unknown, bytesMax: number = errorBytesMax): string
   }
 }
 
-function framesOf(error: unknown): readonly string[] {
+function framesOf(thrown: unknown): readonly string[] {
   try {
-    return String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
+    return String((thrownErrors(thrown)[0] as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
   } catch {
     return [];
   }

@@ -30,6 +30,29 @@ test('a job and a schedule store both ends of each message, and the stack', asyn
   t.true(bytesOf(history[11]?.error) <= 200);
 });
 
+async function exportOrders(): Promise<void> {
+  await using _file = { [Symbol.asyncDispose]: () => Promise.reject(new Error('the file cannot be closed')) };
+  await using _connection = { [Symbol.asyncDispose]: () => Promise.reject(new TypeError('no connection')) };
+  throw new Error('the export has failed', { cause: new Error('disk full') });
+}
+
+test('a job and a schedule whose disposals throw too store each error, and the stack of the first', async (t) => {
+  const cluster = await jobCluster('clients');
+  void cluster.handle('x', { job: exportOrders });
+  void cluster.join('x', { job: exportOrders });
+  await cluster.plan('a');
+  await cluster.passTo(2.5);
+  const [job] = await cluster.jobs();
+  const [schedule] = await cluster.list();
+  for (const run of [job?.last, schedule?.last]) {
+    t.is(
+      run?.error,
+      'Error: the export has failed, caused by Error: disk full; then a disposal threw TypeError: no connection; then a disposal threw Error: the file cannot be closed',
+    );
+    t.regex(`${run?.stack}`, /^at .*exportOrders/);
+  }
+});
+
 test('a schedule keeps the stack of its latest failure while later runs succeed', async (t) => {
   const cluster = await jobCluster('clients');
   let runCount = 0;

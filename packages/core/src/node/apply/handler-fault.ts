@@ -1,6 +1,5 @@
 import { type AppendEffect, DisorientedError, escapeText, type RoundNum, showText } from '../../contracts/index.ts';
-import { isError } from '../../contracts/is-error.ts';
-import { thrownText } from '../../internal/index.ts';
+import { thrownErrors, thrownText } from '../../internal/index.ts';
 
 export const faultRemedy =
   'correct the handler, so that it returns an outcome for this entry, and reload or restart the processes. The log has all data';
@@ -31,9 +30,9 @@ export class HandlerFault {
 
 function textOf(thrown: unknown): string {
   try {
-    const frames = String(Object(thrown).stack).match(/(?<=\n {4})at .+/g) ?? [];
-    const text = isError(thrown) ? String(thrown) : thrownText(thrown);
-    return escapeText(text, textMax) + escapeText(['', ...frames.slice(0, 5)].join(', '), stackMax);
+    const [first] = thrownErrors(thrown);
+    const frames = String(Object(first).stack).match(/(?<=\n {4})at .+/g) ?? [];
+    return escapeText(thrownText(thrown), textMax) + escapeText(['', ...frames.slice(0, 5)].join(', '), stackMax);
   } catch {
     return 'a value without a text was thrown';
   }

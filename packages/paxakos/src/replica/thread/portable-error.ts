@@ -10,7 +10,7 @@ import {
   StorageError,
   TransportError,
 } from '@paxakos/core';
-import { isError, thrownText } from '@paxakos/core/internal';
+import { isError, reasonOf, thrownText } from '@paxakos/core/internal';
 import { StateEditedError } from '@paxakos/errors';
 
 export interface PortableError {
@@ -26,11 +26,11 @@ const causesMax = 4;
 
 export function portableOf(thrown: unknown, depth = 0): PortableError {
   const error = isError(thrown) ? thrown : new Error(thrownText(thrown));
-  const { name, message, stack, cause } = error;
+  const { name, stack, cause } = error;
   const plain = Object.entries(error).filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value));
   return {
     name,
-    message,
+    message: reasonOf(error),
     isOwn: isPaxakosError(error),
     fields: { ...Object.fromEntries(plain), stack },
     cause: cause === undefined || depth >= causesMax ? undefined : portableOf(cause, depth + 1),
