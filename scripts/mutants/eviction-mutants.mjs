@@ -1,4 +1,4 @@
-// Bugs that let a store delete live values without need, or in silence, or keep values that it must delete.
+// Bugs that let a store delete live values without need, or keep values that it must delete.
 import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, changes) => mutantsOf(`packages/stores/src/${file}.ts`, changes, ['stores', 'eviction']);

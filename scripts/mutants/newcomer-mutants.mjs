@@ -1,4 +1,4 @@
-// Bugs that give a vote to a member without the state, or that hide why a node needs a snapshot.
+// Bugs that give a vote to a member without the state, or that keep a new member from its vote.
 import { mutantsOf } from './mutants-of.mjs';
 
 const core = 'packages/core/src';

@@ -167,13 +167,22 @@ test.serial('sessionStore: only a @fastify/session before 11.2 gets a warning, w
   }
 });
 
-test.serial('fastify: a handler that answers twice does not end the server, and the log has the cause', async (t) => {
-  const [{ map }, warnings] = [await startMaps(t), warningsOf(t)];
+test.serial('fastify: a handler that answers twice does not end the server', async (t) => {
+  const { map } = await startMaps(t);
   const browser = await visit(t, await servers.fastify(map, gate()));
   await browser.get('/login');
   t.is(await browser.get('/twice'), '200 first');
-  await until('the warning', () => warnings.length > 0);
-  t.regex(warnings.join(), /sessionStore: a callback has thrown: .*headers/);
+  t.is(await browser.get('/read'), '200 ada');
+});
+
+// From 5.12.13 on, Fastify drops the second answer itself, and no callback throws.
+test.serial('the oldest Fastify: if a handler answers twice, the log has the cause', async (t) => {
+  const { map } = await startMaps(t);
+  const warnings = warningsOf(t);
+  const browser = await visit(t, await servers.fastify(map, gate(), libraries.oldest()));
+  await browser.get('/login');
+  t.is(await browser.get('/twice'), '200 first');
+  await until('the warning', () => /sessionStore: a callback has thrown: .*headers/.test(warnings.join()));
   t.is(await browser.get('/read'), '200 ada');
 });
 
