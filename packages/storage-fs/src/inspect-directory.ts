@@ -1,5 +1,8 @@
 import { StorageError } from '@paxakos/core/contracts';
 import { nodeFileSystem } from './files/node-file-system.ts';
+import { claimsIn } from './lock/claim-file.ts';
+import { thisClaimant } from './lock/claimant.ts';
+import { signOfCopy } from './lock/copied-claim.ts';
 import { probeSocket } from './lock/holder-socket.ts';
 import { readRecords } from './log/read-records.ts';
 import { recoverLog } from './log/recover-log.ts';
@@ -13,6 +16,8 @@ import { storageErrors } from './storage-errors.ts';
 export interface InspectedDirectory {
   /** True if the last process has closed the log. */
   readonly isClean: boolean;
+  /** True if a start would take the directory for a copy. */
+  readonly isCopy: boolean;
   /** The size of an incomplete last write, in bytes. It was never acknowledged, and the next start clears it. */
   readonly tornBytes: number;
   /** The bytes of the newest snapshot. */
@@ -38,8 +43,10 @@ export async function inspectDirectory(directory: string): Promise<InspectedDire
   const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
   const nothing = async (): Promise<void> => {};
   const errors = { delete: nothing, ofRead: (cause: unknown) => storageErrors.failed(directory, cause) };
+  const copySign = await signOfCopy(directory, await claimsIn(directory), await thisClaimant(directory, '', false));
   return {
     isClean,
+    isCopy: copySign !== undefined,
     tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
     snapshot: new SnapshotStore(files, directory, snapshot, errors).open()?.read(),
     ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(files, directory) }),

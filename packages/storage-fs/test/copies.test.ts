@@ -1,11 +1,11 @@
 // Goal: a storage says that its directory is a copy until that is accepted, however the copy was made, and never says so of the original (H116). Method: the
 // real `cp`, `tar` and `mv`, on a directory that is in use and on one that is not.
 import assert from 'node:assert';
-import { execFileSync } from 'node:child_process';
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Storage } from '@paxakos/core/contracts';
-import { skipUnless } from '@paxakos/testing';
+import { skipUnless, until } from '@paxakos/testing';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
@@ -90,4 +90,95 @@ test('H116 a copy whose holder may run elsewhere is still reported after the rem
   await t.throwsAsync(visit(data), { message });
   await rename(path, join(data, 'claim-copied'));
   t.regex(await visit(data), warning);
+});
+
+const records = (count: number) => Array.from({ length: count }, () => ({ parts: [new Uint8Array(1_000)] }));
+const shell = (cwd: string, line: string) => execFileSync('sh', ['-c', line], { cwd, stdio: 'pipe' });
+
+/** Fills several segments, and stores a snapshot that replaces the first one by its stub. */
+async function grow(storage: Storage): Promise<void> {
+  for (let count = 0; count < 4; count += 1) await storage.append(records(3));
+  const data = async function* () {
+    yield Uint8Array.of(1);
+  };
+  await storage.saveSnapshot(Object.assign(data(), { round: 1 }) as never);
+  await storage.append(records(1));
+}
+
+const replace = (name: string): string => `cp -a data/${name} other && mv other data/${name}`;
+
+test('H116 a directory in which any one file of the log was replaced is a copy', async (t) => {
+  const sample = await temporaryDirectory(t);
+  await visit(sample, grow);
+  const names = (await readdir(sample)).filter((name) => /^(log|snapshot|synced)-/.test(name));
+  t.deepEqual([...new Set(names.map((name) => name.split('-')[0]))], ['log', 'snapshot', 'synced']);
+  // The last segment may be a spare one, which a quick close does not await.
+  for (const name of names.filter((each) => each !== names.findLast((other) => other.startsWith('log')))) {
+    const cwd = await temporaryDirectory(t);
+    const data = join(cwd, 'data');
+    await visit(data, grow);
+    shell(cwd, replace(name));
+    t.regex(await visit(data), warning, name);
+    t.regex(await visit(data, (storage) => storage.acceptCopy?.()), warning, name);
+    t.is(await visit(data), '', name);
+  }
+});
+
+test('H116 a replaced file counts for nothing once the claims are deleted, or another holder has had the directory', async (t) => {
+  const cwd = await temporaryDirectory(t);
+  const data = join(cwd, 'data');
+  const first = 'log-0000000000000001.seg';
+  await visit(data);
+  shell(cwd, `${replace(first)} && rm data/claim-*`);
+  t.is(await visit(data), '');
+  // A holder of release 0.11 replaces the first segment by its stub, and leaves the inventory as it is.
+  const inventory = await readFile(join(data, 'claim-files'));
+  await visit(data, grow);
+  await writeFile(join(data, 'claim-files'), inventory);
+  t.is(await visit(data), '');
+});
+
+const withRsync = skipUnless(spawnSync('rsync', ['--version']).status === 0, 'rsync', test);
+
+withRsync('H116 rsync --inplace keeps the claim and the segment, but not the sync mark', async (t) => {
+  const cwd = await temporaryDirectory(t);
+  const data = join(cwd, 'data');
+  await visit(data);
+  await visit(data, async (storage) => {
+    await until('the sync mark', async () => (await readdir(data)).includes('synced-0000000000000002'));
+    shell(cwd, 'rsync -a data/ copy/ || test $? = 24');
+    await storage.append(records(1));
+  });
+  shell(cwd, 'rsync -a --delete --inplace --checksum copy/ data/');
+  t.regex(await visit(data), warning);
+});
+
+const harmless = {
+  chmod: 'chmod -R g+rwX data && chmod g+s data',
+  chown: 'chown -R "$(id -u):$(id -g)" data',
+  touch: 'touch -d 2001-01-01 data/*',
+  'a backup that reads': 'tar -cf copy.tar data',
+  'a backup of hard links': 'cp -al data copy',
+  'a rename': 'mv data moved && mv moved data',
+  'a deleted sync mark': 'rm data/synced-*',
+  'an inventory that a power cut has emptied': ': > data/claim-files',
+};
+
+for (const [name, line] of Object.entries(harmless))
+  onLinux(`H116 a directory is no copy after ${name}`, async (t) => {
+    const cwd = await temporaryDirectory(t);
+    await visit(join(cwd, 'data'), grow);
+    shell(cwd, line);
+    t.is(await visit(join(cwd, 'data'), grow), '');
+    t.is(await visit(join(cwd, 'data')), '');
+  });
+
+onLinux('H116 files with other device and inode numbers, but their birth times, are no copy', async (t) => {
+  const data = await temporaryDirectory(t);
+  await visit(data, grow);
+  const path = join(data, 'claim-files');
+  const text = await readFile(path, 'utf8');
+  t.regex(text, /"\d+:\d+:\d+"/);
+  await writeFile(path, text.replace(/"\d+:\d+:/g, '"7:7:'));
+  t.is(await visit(data), '');
 });

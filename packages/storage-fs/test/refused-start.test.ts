@@ -122,7 +122,7 @@ test('start: changes no file if a decoration fails, and repairs the directory on
   const node = await nodeOn(directory).with(looking).start();
   t.deepEqual(
     (await readdir(directory)).filter((name) => /^claim|tmp$/.test(name)),
-    ['claim-8'],
+    ['claim-8', 'claim-files'],
   );
   await node.stop();
   t.deepEqual(tornAtInit, [0], 'the log is repaired before the node takes part');

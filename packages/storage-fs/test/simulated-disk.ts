@@ -2,8 +2,10 @@ import { StorageError } from '@paxakos/core/contracts';
 import type { DirectoryLock, FileSystem, OpenFile } from '../src/files/file-system.ts';
 
 const sectorBytes = 512;
+let inodeCount = 0;
 
 interface Inode {
+  readonly id: number;
   /** The contents that programs see. */
   bytes: Uint8Array;
   /** The contents that are certain to survive a power cut. */
@@ -85,6 +87,11 @@ export class SimulatedDisk implements FileSystem {
     return this.#inode(path).bytes;
   }
 
+  /** Returns a number that identifies a file, also after a rename and a power cut. */
+  idOf(path: string): number {
+    return this.#inode(path).id;
+  }
+
   replace(path: string, bytes: Uint8Array): void {
     const inode = this.#inode(path);
     inode.bytes = bytes;
@@ -108,7 +115,7 @@ export class SimulatedDisk implements FileSystem {
   async open(path: string, how: 'read' | 'write' | 'create'): Promise<OpenFile> {
     if (how === 'create') {
       await this.#change('create', path);
-      const inode: Inode = { bytes: new Uint8Array(0), durable: new Uint8Array(0), pending: [] };
+      const inode: Inode = { id: ++inodeCount, bytes: new Uint8Array(0), durable: new Uint8Array(0), pending: [] };
       this.#rename(path, (names) => names.set(nameOf(path), inode));
     } else await this.#turn();
     this.openFiles += 1;
@@ -254,7 +261,7 @@ function nextSector(at: number): number {
 
 function afterCut(inode: Inode, isKept: () => boolean): Inode {
   const bytes = applied(inode, isKept);
-  return { bytes, durable: bytes.slice(), pending: [] };
+  return { id: inode.id, bytes, durable: bytes.slice(), pending: [] };
 }
 
 function applied({ durable, pending }: Inode, isKept: () => boolean): Uint8Array {

@@ -46,7 +46,8 @@ export async function hasLog(directory: string): Promise<boolean> {
 
 async function inspectNode(path: string, given: OutputArguments): Promise<void> {
   if (!(await hasLog(path))) throw await noLog(path);
-  const { isClean, tornBytes, ...content } = await withProgress(() => 'checking the log', inspectDirectory(path));
+  const content = await withProgress(() => 'checking the log', inspectDirectory(path));
+  const { isClean, isCopy, tornBytes } = content;
   const checked =
     content.snapshot && (await withProgress(() => 'checking the snapshot', checkSnapshot(content.snapshot)));
   const snapshot = checked && summaryOf(checked);
@@ -68,9 +69,10 @@ async function inspectNode(path: string, given: OutputArguments): Promise<void> 
   if (backup !== undefined) rows.push(['restored', `a backup of ${backup.cluster}, round ${backup.round}`]);
   rows.push(['log', `${records} records, committed up to round ${committed}`]);
   rows.push(['last stop', isClean && tornBytes === 0 ? 'clean' : 'a crash or a kill']);
+  if (isCopy) rows.push(['copy', 'a file was replaced, so a start counts as a restore']);
   if (tornBytes > 0) rows.push(['torn write', `${sizeOf(tornBytes)}, never acknowledged; the next start clears it`]);
   const summary = { type: 'directory', cluster, clusterId, node, committed, records, isClean, tornBytes, snapshot };
-  print(given, { ...summary, backup }, [`${path} is an intact directory`, ...tableOf(rows)]);
+  print(given, { ...summary, isCopy, backup }, [`${path} is an intact directory`, ...tableOf(rows)]);
 }
 
 export async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> {

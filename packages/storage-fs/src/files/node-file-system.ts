@@ -6,6 +6,7 @@ import {
   fdatasync,
   fstat,
   fsync,
+  lstat,
   mkdir,
   open,
   read,
@@ -98,6 +99,7 @@ export const nodeFileSystem: FileSystem = {
   remove: unlink,
   syncDirectory,
   lock: lockDirectory,
+  identify: (path) => lstat(path).then(({ dev, ino, birthtimeNs }) => `${dev}:${ino}:${birthtimeNs}`),
   async space(path) {
     const { bavail, bfree, blocks, bsize } = await statfs(path);
     // A file system can set blocks aside for root.

@@ -18,6 +18,7 @@ import { shareFile } from '../files/share-file.ts';
 import { codeOf, isUnsupported, unlessShortage } from '../storage-errors.ts';
 import { type Claimant, decodeClaimant, encodeClaimant, thisClaimant } from './claimant.ts';
 import { encodeRelease, fileIdOf } from './ended-holder.ts';
+import { inventoryName } from './inventory.ts';
 
 /** A claim is a lock file named `claim-N`, which describes the process that holds the directory or tries to. */
 export interface Claim {
@@ -187,6 +188,7 @@ async function touch(path: string): Promise<void> {
  */
 export async function deleteClaims(directory: string): Promise<void> {
   for (const { path } of await claimsIn(directory)) await unlink(path);
+  await discard(join(directory, inventoryName));
 }
 
 async function readClaim(directory: string, number: bigint): Promise<Claim> {

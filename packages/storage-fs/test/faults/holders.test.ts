@@ -41,7 +41,7 @@ async function holdersOf(directory: string, defersChanges = false) {
 }
 
 async function editClaim(directory: string, fields: object): Promise<void> {
-  const path = join(directory, (await readdir(directory)).find((name) => name.startsWith('claim-')) ?? '');
+  const path = join(directory, (await readdir(directory)).find((name) => /^claim-\d+$/.test(name)) ?? '');
   await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), ...fields }));
 }
 

@@ -79,6 +79,8 @@ test('H98 a storage whose directory was replaced changes no file of the new hold
   await rm(directory, { recursive: true });
   await mkdir(directory);
   const later = await opened(t, directory);
+  // The new holder creates its sync mark in the background, and then renews its inventory.
+  while (!(await readFile(join(directory, 'claim-files'), 'utf8')).includes('synced')) await pause(5);
   const names = await readdir(directory);
   await t.throwsAsync(former.saveSnapshot(snapshotOf(1, bytesOf(1, 10))), poisoned);
   await former.close();
@@ -93,7 +95,7 @@ test('H98 guardedFiles: creates, renames and deletes nothing once the directory 
   await mkdir(directory);
   const lock = await nodeFileSystem.lock(directory, () => {});
   t.teardown(() => lock.release());
-  const files = guardedFiles(nodeFileSystem, lock);
+  const files = guardedFiles(nodeFileSystem, lock, directory);
   await rm(directory, { recursive: true });
   await opened(t, directory);
   const names = await readdir(directory);
