@@ -70,8 +70,25 @@ export const directoryMutants = [
   ),
   ...mutantsOf(
     `${src}/lock/copied-claim.ts`,
-    [['H116 a copy goes unnoticed', 'return claim.path;', 'return undefined;']],
+    [
+      ['H116 a copy goes unnoticed', 'return claim.path;', 'return undefined;'],
+      ['H116 a replaced file goes unnoticed', 'if (key in inventory.files &&', "if (key === '' &&"],
+      ['H116 the inventory of a former holder counts', 'inventory.holder !== (id ?? released)', '!(id ?? released)'],
+    ],
     ['storage-fs', 'copies'],
+  ),
+  ...mutantsOf(
+    `${src}/lock/inventory.ts`,
+    [
+      ['H116 the storage replaces a file of its inventory', 'isReplacing && ids.has(key)', 'isReplacing && !ids'],
+      ['H116 a deleted inventory returns', '        await files.syncDirectory(directory);\n', ''],
+    ],
+    ['storage-fs', 'faults/inventory'],
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/record/tick-transitions.ts',
+    [['H116 a tick runs again on a copy', ' || record.loss !== loss', ' || loss === cluster']],
+    copies,
   ),
   ...mutantsOf(
     `${src}/lock/directory-lock.ts`,

@@ -30,5 +30,6 @@ export { guardAppends } from './shared/guard-appends.ts';
 export { memberClocksOf } from './shared/member-clocks.ts';
 export { outsideTransactions } from './shared/running-transaction.ts';
 export { leasesIn } from './state/combined/coordinated.ts';
+export { isRaisedIn } from './state/combined/restore-gate.ts';
 export { versionedFactory } from './state/combined/versioned-state.ts';
 export { reservedNames } from './state/entries/reserved-names.ts';

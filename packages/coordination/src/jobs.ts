@@ -12,6 +12,7 @@ export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { freshReads } from './shared/fresh-reads.ts';
 export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
 export { currentMaps, type MapContent, mapsIn, type StoredKey } from './state/combined/map-content.ts';
+export { lastLossIn } from './state/combined/restore-gate.ts';
 export { jobsMap } from './state/entries/map-entry.ts';
 export { recipeCodec, recipeTextOf } from './state/entries/recipe-codec.ts';
 export { jobLockOf } from './state/entries/reserved-names.ts';

@@ -1,7 +1,7 @@
 // A stand-in is a member that the command line runs in its own process, on the directory of a stopped service. It sends no messages, and
 // runs no jobs.
 
-import { memberClocksOf } from '@paxakos/coordination/internal';
+import { isRaisedIn, memberClocksOf } from '@paxakos/coordination/internal';
 import type { AnyState, PaxakosNode, Storage } from '@paxakos/core';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -86,7 +86,7 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   const install = async (given: InternalHost): Promise<object> => {
     host = given;
     stored = await host.node.read(storedContentOf, stale).catch(() => undefined);
-    isJustRestored = host.restoredRound !== undefined && stored?.raisedIn !== host.node.clusterId;
+    isJustRestored = host.restoredRound !== undefined && !isRaisedIn(stored?.raisedIn, host.node.clusterId);
     host.aroundRead((next) => (fn, how) => next(fn, isSole() ? how : stale));
     return {};
   };

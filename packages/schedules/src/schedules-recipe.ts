@@ -12,7 +12,7 @@ import {
   type RecipeMetric,
 } from '@paxakos/coordination';
 import { memberClocksOf, type RecipeData, reservedNames } from '@paxakos/coordination/internal';
-import { checkJobs, checkWithMaps, mapsIn } from '@paxakos/coordination/internal/jobs';
+import { checkJobs, checkWithMaps, lastLossIn, mapsIn } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
@@ -166,8 +166,9 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const time = async (): Promise<TimeReport> => {
     const reading = await clock.read();
     index.adjustToClock();
-    const quotas = await host.node.read(quotasIn, { consistency: 'stale' }).catch(() => ({ isFull: false }));
-    return { ...reading, scheduleCount: totals.count, ...quotas };
+    const factsIn = (state: unknown) => ({ ...quotasIn(state), loss: lastLossIn(state, reading.cluster) });
+    const facts = await host.node.read(factsIn, { consistency: 'stale' }).catch(() => ({ isFull: false }));
+    return { ...reading, scheduleCount: totals.count, ...facts };
   };
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);

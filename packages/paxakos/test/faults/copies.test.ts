@@ -2,6 +2,7 @@
 // Method: real nodes on real directories, which are copied while their nodes are stopped.
 import { cpSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { systemClock } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -22,12 +23,14 @@ function move(directory: string): void {
   putBack(directory);
 }
 
-function clusterOf(t: ExecutionContext, members: readonly string[]) {
+function clusterOf(t: ExecutionContext, members: readonly string[], clock = systemClock) {
   const [folder, network] = [dataFolder(t), memoryNetwork()];
   const directory = (id: string): string => join(folder, id);
   const start = async (id: string, named = members) => {
     const node = await startNode({
       ...parts,
+      schedules: true,
+      clock,
       id,
       members: named,
       storage: directory(id),
@@ -209,4 +212,77 @@ test('H116 a node that restarts between its forced vote and the jump makes up fo
   await alone.stop();
   const [, forced] = await startAll();
   t.true(Math.min(...(await step(forced))) > jump);
+});
+
+const dayMs = 86_400_000;
+
+/** A cluster with a daily schedule, and a wall clock that stands at noon. */
+function dailyCluster(t: ExecutionContext, members: readonly string[]) {
+  let day = 20_000;
+  const cluster = clusterOf(t, members, { ...systemClock, wallNow: () => (day + 0.5) * dayMs });
+  const ran: number[] = [];
+  /** Runs the schedule until it has dealt with today's tick. */
+  const runToday = async (node: Member): Promise<void> => {
+    const ending = new AbortController();
+    const run = ({ scheduledAt }: { scheduledAt: Date }) => void ran.push(scheduledAt.getTime() / dayMs);
+    const running = node.schedules.run('report', '0 0 * * *', run, { signal: ending.signal }).catch(() => {});
+    await until('the tick', async () => {
+      const status = (await node.schedules.list())[0];
+      return Number(new Date(status?.nextAt ?? 0)) > day * dayMs && status?.running.length === 0;
+    });
+    ending.abort();
+    await running;
+  };
+  return { ...cluster, ran, runToday, nextDay: () => ++day };
+}
+
+for (const origin of ['a new', 'a restored'])
+  test(`H116 the sole member of ${origin} cluster runs no tick again on a copy, and runs the next one`, async (t) => {
+    const { directory, network, nextDay, ran, runToday, start } = dailyCluster(t, ['a']);
+    const live = async (): Promise<void> => {
+      const node = await start('a');
+      await runToday(node);
+      await node.stop();
+    };
+    if (origin === 'a restored') {
+      const place = { ...parts, id: 'a', members: ['a'], transport: network.transport('a') };
+      const former = await start('a');
+      await step(former);
+      const starting = { as: 'founder', snapshot: await former.takeSnapshot() } as const;
+      await former.stop();
+      rmSync(directory('a'), { recursive: true });
+      const restored = await startNode({ ...place, storage: directory('a'), starting });
+      await step(restored as Member);
+      await restored.stop();
+    }
+    await live();
+    const expected: number[] = [];
+    for (let restores = 0; restores < 2; restores += 1) {
+      copy(directory('a'), `${directory('a')}.copy`);
+      expected.push(nextDay());
+      await live();
+      putBack(directory('a'));
+      await live();
+      expected.push(nextDay());
+      await live();
+    }
+    t.deepEqual(ran, expected);
+  });
+
+test('H116 no tick runs again after a forced vote', async (t) => {
+  const { directory, nextDay, ran, runToday, start, startAll } = dailyCluster(t, ['a', 'b', 'c']);
+  const [a, b, c] = await startAll();
+  await allVote(a, b, c);
+  await runToday(a);
+  await a.stop();
+  const today = nextDay();
+  await runToday(b);
+  await stopAll([b, c]);
+  rmSync(directory('b'), { recursive: true });
+  const [survivor, empty] = await Promise.all([start('a'), start('b')]);
+  await until('the log', () => empty.round > 0 && empty.round === survivor.round);
+  await Promise.all([runToday(survivor), empty.forceActive()]);
+  const tomorrow = nextDay();
+  await runToday(survivor);
+  t.deepEqual(ran, [today, tomorrow]);
 });

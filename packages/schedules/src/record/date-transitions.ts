@@ -1,7 +1,6 @@
 // The changes to the record of a schedule that runs only once, at a date. The functions are pure, and return the same record if nothing changes.
-import type { ClusterTime } from '@paxakos/coordination';
 import type { Schedule } from '../runs/run-arguments.ts';
-import { dateOf, endedKeptMs, hasEnded, isPauseSpan, type ScheduleRecord } from './schedule-record.ts';
+import { dateOf, endedKeptMs, hasEnded, isPauseSpan, type RecordTime, type ScheduleRecord } from './schedule-record.ts';
 import { adapted, created, following, storedTimetable } from './tick-transitions.ts';
 
 /**
@@ -20,7 +19,7 @@ export const withStoredDate = (schedule: Schedule, record: ScheduleRecord): Sche
 export function dated(
   stored: ScheduleRecord | undefined,
   schedule: Schedule,
-  time: ClusterTime,
+  time: RecordTime,
 ): ScheduleRecord | undefined {
   const { timetable } = schedule;
   const date = dateOf(timetable) as number;

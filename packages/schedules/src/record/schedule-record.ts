@@ -1,3 +1,4 @@
+import type { ClusterTime } from '@paxakos/coordination';
 import type { ClusterId, NodeId } from '@paxakos/core/contracts';
 import type { RunResult, ScheduleStatus } from '../schedules-api.ts';
 
@@ -68,6 +69,8 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly format: 1;
   /** The id of the cluster in which the record was written. After a restore from a backup, it differs from the id of the present cluster. */
   readonly cluster: ClusterId;
+  /** The last loss of writes that the record allows for (see `RecordTime`). */
+  readonly loss?: string;
   /** Each tick up to this time was started or missed. The cursor moves back if the cluster time does. */
   readonly cursor: number;
   /**
@@ -94,6 +97,12 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
    * deploy, some processes may still use them.
    */
   readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
+}
+
+/** The time at which a record is read. */
+export interface RecordTime extends ClusterTime {
+  /** Names the last time that the cluster may have lost writes, by a forced vote or a start on a copy. Absent if the member knows of none. */
+  readonly loss?: string | undefined;
 }
 
 /** A pause is stored as a span that covers all ticks, so that no tick is due. */

@@ -9,6 +9,7 @@ import {
   isPaused,
   isPauseSpan,
   pauseSpan,
+  type RecordTime,
   type ScheduleRecord,
   type Span,
   type WaitingRun,
@@ -27,23 +28,34 @@ const spansMax = 8;
 /** With `overlap: 'allow'`, at most this many runs of one schedule are in progress at once. Further ticks wait. */
 const lanesMax = 16;
 
+const originOf = ({ cluster, loss }: RecordTime): Pick<ScheduleRecord, 'cluster' | 'loss'> =>
+  loss === undefined ? { cluster } : { cluster, loss };
+
 /** Returns the record of a new schedule. Its first tick is the first one after `time`. */
-export function created({ timetable }: Schedule, time: ClusterTime, spans: readonly Span[]): ScheduleRecord {
-  const { cluster, reached: cursor } = time;
+export function created({ timetable }: Schedule, time: RecordTime, spans: readonly Span[]): ScheduleRecord {
   const counts = { succeeded: 0, failed: 0, interrupted: 0, missed: 0 };
-  const record = { cluster, cursor, spans, token: 0, waiting: [], running: [], last: null, counts };
+  const record = {
+    ...originOf(time),
+    cursor: time.reached,
+    spans,
+    token: 0,
+    waiting: [],
+    running: [],
+    last: null,
+    counts,
+  };
   const { expression, timeZone } = timetable;
   return following({ format: 1, expression, timeZone, nextAt: null, ...record }, timetable, time);
 }
 
-/** Returns the record, corrected if it was restored from a backup, or if the cluster time has stepped back. Otherwise returns it unchanged. */
-export function adapted(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
-  const { cluster, ceiling } = time;
-  if (record.cluster !== cluster) {
-    // The record comes from a backup, and the original cluster may have started any tick since then. With `interrupted: 'skip'`, no tick may start
-    // twice, so mark all ticks up to now as used.
+/** Returns the record, corrected if writes were lost since it was stored, or if the cluster time has stepped back. Otherwise returns it unchanged. */
+export function adapted(record: ScheduleRecord, schedule: Schedule, time: RecordTime): ScheduleRecord {
+  const { cluster, ceiling, loss = record.loss } = time;
+  if (record.cluster !== cluster || record.loss !== loss) {
+    // The record comes from a backup or a copy, or has survived a forced vote. The lost writes may have started any tick since then. With
+    // `interrupted: 'skip'`, no tick may start twice, so mark all ticks up to now as used.
     const doubtful = schedule.interrupted === 'skip' && { ...coveredUntil(record, ceiling), waiting: [] };
-    return following({ ...record, ...doubtful, cluster }, schedule.timetable, time);
+    return following({ ...record, ...doubtful, ...originOf(time) }, schedule.timetable, time);
   }
   // If the time has stepped back, move the cursor back too. Not so for a schedule that runs once: its date must stay
   // over once it was started or missed.

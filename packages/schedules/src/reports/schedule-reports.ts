@@ -48,10 +48,10 @@ export class ScheduleReports {
    * Compares a schedule's record before and after a write of this process. Warns of ticks that were skipped or missed, and of clocks that went back.
    */
   changed(policy: RunPolicy, before: ScheduleRecord, after: ScheduleRecord): void {
-    if (after.cluster !== before.cluster && after.cursor > before.cursor)
+    if ((after.cluster !== before.cluster || after.loss !== before.loss) && after.cursor > before.cursor)
       this.#warn(
         policy,
-        `skips its ticks up to ${isoOf(after.cursor)}, because the lost cluster may have run them`,
+        `skips its ticks up to ${isoOf(after.cursor)}, because the cluster may have run them before it lost writes`,
         true,
       );
     if (after.cursor < before.cursor && dateOf(after) === undefined) {

@@ -1,9 +1,9 @@
-import type { ClusterTime } from '@paxakos/coordination';
 import { freshReads } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
+import type { RecordTime } from '../record/schedule-record.ts';
 
 /** The cluster time as a member reports it, together with facts that schedules need. */
-export interface TimeReport extends ClusterTime {
+export interface TimeReport extends RecordTime {
   /** The number of schedules in the cluster. It is sent with the time, because each claim reads the time anyway. */
   readonly scheduleCount: number;
   /** True if the quota allows no further schedule with a date. */

@@ -25,6 +25,16 @@ const waitMsMax = 30_000;
 /** The gate of each node, which its locks and its maps share. `members` is the same object in all layers of a node. */
 const gates = new WeakMap<object, RestoreGate>();
 
+/** Returns true if the raise with this name took place in this cluster. */
+export const isRaisedIn = (raisedIn: string | undefined, cluster: string | undefined): boolean =>
+  cluster !== undefined && raisedIn?.startsWith(cluster) === true;
+
+/** Returns a name for the last time that this cluster may have lost writes, by a forced vote or a start on a copy; `undefined` if it never has. */
+export function lastLossIn(state: unknown, cluster: string): string | undefined {
+  const { raisedIn } = combinedState(state);
+  return raisedIn?.startsWith(`${cluster}/`) ? raisedIn.slice(cluster.length + 1) : undefined;
+}
+
 /** Returns the gate of a node. The first call must happen during an `install`. */
 export function restoreGateOf(host: InternalHost): RestoreGate {
   return gates.getOrInsertComputed(host.node.members, () => new RestoreGate(host));
@@ -82,7 +92,7 @@ export class RestoreGate {
     this.#isOpen = false;
     this.#repairs += 1;
     // The state ignores a raise with the same name as the last one.
-    await append(this.#entryOf(randomId(this.#host.random)));
+    await append(this.#entryOf(`${this.#host.node.clusterId}/${randomId(this.#host.random)}`));
     this.#repairs -= 1;
     this.#host.poll(() => this.#step());
   }
@@ -99,7 +109,7 @@ export class RestoreGate {
 
   get #isDone(): boolean {
     const { node, restoredRound } = this.#host;
-    return restoredRound === undefined || currentState(this.#host)?.raisedIn === node.clusterId;
+    return restoredRound === undefined || isRaisedIn(currentState(this.#host)?.raisedIn, node.clusterId);
   }
 
   /** Resolves once the gate is open. Rejects with an `AppendError` whose effect is `'none'`. */
@@ -154,8 +164,8 @@ export class RestoreGate {
 
   async #raise(cluster: string): Promise<void> {
     const { node } = this.#host;
-    if ((await node.read((state) => combinedState(state).raisedIn, { consistency: 'linearizable' })) === cluster)
-      return;
+    const raisedIn = await node.read((state) => combinedState(state).raisedIn, { consistency: 'linearizable' });
+    if (isRaisedIn(raisedIn, cluster)) return;
     const commit = await node.append(this.#entryOf(cluster));
     await commit.applied();
   }
