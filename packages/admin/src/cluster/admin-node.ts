@@ -240,7 +240,9 @@ function handledKindsOf({ uses }: AdminHost): readonly string[] {
 
 /** Returns the refusal for a node that reaches no majority. */
 export function noMajority({ details }: Pick<Health, 'details'>): Refusal {
-  const cause = details.find(({ code }) => ['noMajority', 'unfounded', 'unjoined', 'occupied'].includes(code));
+  const cause = details.find(({ code }) =>
+    ['noVotes', 'noMajority', 'unfounded', 'unjoined', 'occupied'].includes(code),
+  );
   const { message = 'no majority answers', remedy = 'start the missing members' } = cause ?? {};
   return new Refusal('PAXAKOS_NO_QUORUM', message, remedy, 'none');
 }

@@ -25,7 +25,7 @@ const stopping: Problem = { code: 'stopping', message: 'this node is stopping', 
 const notVoting: Problem = {
   code: 'notVoting',
   message: 'this node does not vote, because it is new, has lost its disk, or runs on a copy',
-  remedy: 'wait until it has joined; only if most disks are permanently lost, force it to vote',
+  remedy: 'wait until it has joined; only if most disks are permanently lost or were moved, run paxakos force-active',
 };
 
 function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {

@@ -10,7 +10,13 @@ const ofSharedState: ReadonlySet<string> = new Set([
   'runsHanging',
 ]);
 /** The codes of the problems that concern the cluster if several members report them in the same words. */
-const ofCluster: ReadonlySet<string> = new Set(['memberJoining', 'memberStranded', 'memberTooOld', 'workOverdue']);
+const ofCluster: ReadonlySet<string> = new Set([
+  'memberJoining',
+  'memberStranded',
+  'memberTooOld',
+  'noVotes',
+  'workOverdue',
+]);
 
 /** Returns the lines that show a cluster: one table of all members, one of their processes, a summary, and the problems. */
 export function statusLines(cluster: ClusterStatus): string[] {

@@ -18,7 +18,7 @@ export function describeNoQuorum(reasons: Reasons, voters: readonly NodeId[], si
     .filter(([, refusals]) => refusals.length > 0)
     .map(([what, refusals, time]) => `${what} ${refusals.map(({ node }) => node).join(', ')}${time}`);
   const needed = majorityOf(voters.length);
-  const missing = new Set([...communicationErrors, ...abstentions, ...rejections].map(({ node }) => node));
+  const missing = new Set([...communicationErrors, ...abstentions, ...rejections, ...discards].map(({ node }) => node));
   const hasMajority =
     voters.length === 0 ? details.length === 0 : voters.filter((id) => !missing.has(id)).length >= needed;
   const quorum = voters.length === 0 ? '' : ` of ${voters.join(', ')} (${needed} needed)`;

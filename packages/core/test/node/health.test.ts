@@ -51,6 +51,30 @@ test('health: a member that has lost its disk does not count towards the quorum'
   await cluster.stopAll();
 });
 
+test('H116 health: members without their disks are no fault of the network, and the errors name the remedy', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  cluster.kill('b');
+  await cluster.restart('c');
+  await cluster.clock.pass(10_000);
+  // The return of b would be enough.
+  t.regex(
+    (await healthOf(cluster, 'a')).problems.join(),
+    /^no majority [^;]*: no answer from b for .*; not counted: c$/,
+  );
+  await cluster.restart('b');
+  await cluster.clock.pass(10_000);
+  const cause = /^b, c run on copies or on new directories.*"paxakos force-active".* on 1 of them/;
+  for (const id of ['a', 'b']) {
+    const { details } = await healthOf(cluster, id);
+    t.like(details, [{ code: 'noVotes' }, { code: 'noMajority' }]);
+    t.regex(`${details[0]?.message} ${details[0]?.remedy}`, cause);
+    t.notRegex(JSON.stringify(details), /no answer|network/);
+    t.regex(((await cluster.clock.failure(cluster.node(id).append(add()))) as AppendError).message, cause);
+  }
+  await cluster.stopAll();
+});
+
 test('health: names the missing founders, and works after the node has stopped', async (t) => {
   const cluster = new TestCluster();
   const a = await cluster.start('a');

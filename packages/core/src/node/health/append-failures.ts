@@ -11,6 +11,7 @@ import { appendErrorOf } from '../append/append-errors.ts';
 import { problem } from '../runtime/health-problem.ts';
 import type { HealthParts } from './health-parts.ts';
 import { adviceOnWrites } from './slowness.ts';
+import { lostMajority } from './unconfirmed-voters.ts';
 import { absentMs, adviceOnSilent } from './wait-causes.ts';
 
 /** Append errors with these codes occur in normal operation, so `health()` does not list them among the last errors. */
@@ -47,6 +48,8 @@ export class AppendFailures {
       () => adviceOnWrites(this.#core),
     );
     missing.explain(error, failure);
+    const lost = failure.code === 'noQuorum' || failure.code === 'passive' ? lostMajority(this.#core) : undefined;
+    if (lost !== undefined) error.message = `${lost.message}: ${lost.remedy}`;
     if (ordinary.has(error.code)) return error;
     if (failure.code === 'noQuorum') this.#noteUnvoted(failure.unreachable.map(({ node }) => node));
     this.#errors.delete(error.code);

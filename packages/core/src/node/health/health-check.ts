@@ -19,6 +19,7 @@ import { lagProblem, quorumProblem } from './quorum-problems.ts';
 import { SlowStorage } from './slow-storage.ts';
 import { slownessOf } from './slowness.ts';
 import { snapshotProblem, spaceProblem } from './storage-problems.ts';
+import { lostMajority } from './unconfirmed-voters.ts';
 import { cannotVote, greatestCommittedOf, nextEpochOf } from './voter-progress.ts';
 
 /** Carries out `node.health`: probes the other members, and gathers the problems of the node, of its cluster and of its decorations. */
@@ -59,7 +60,7 @@ export class HealthCheck {
       ? (this.failures.abstentionProblem(now) ??
         lagProblem(this.#core, answers, reported) ??
         this.failures.unvotedProblem(now))
-      : undefined;
+      : quorum && lostMajority(this.#core);
     const all = [
       nodeProblem(this.#core) ?? this.slowStorage.problem(),
       applier.fault && problem('handlerThrew', applier.fault.message),

@@ -4,6 +4,7 @@ import { thrownText } from '../../internal/index.ts';
 import { problem, removedProblem } from '../runtime/health-problem.ts';
 import { forceRemedy } from './absent-voters.ts';
 import type { HealthParts } from './health-parts.ts';
+import { lostMajority } from './unconfirmed-voters.ts';
 import { isBehind, lagOf, nextEpochOf } from './voter-progress.ts';
 
 export function nodeProblem(core: HealthParts): HealthProblem | undefined {
@@ -47,20 +48,9 @@ export function votingProblem(core: HealthParts, hasQuorum: boolean): HealthProb
     if (core.newcomers.isJoining || window.incarnationOf(self.id) === undefined)
       return because('it is new, and is catching up');
     const found = because('it is new, has lost its disk, or runs on a copy');
-    const { incarnations } = nextEpochOf(core);
-    if (!incarnations.has(self.id)) return found;
-    if (incarnations.size !== 2)
-      return hasQuorum
-        ? found
-        : {
-            ...found,
-            remedy: `start the missing members. Only if no majority of the original disks is left, ${forceRemedy}`,
-          };
-    // A voter that has lost its disk votes again only after its `rejoin` entry is committed. With two voters, the other one
-    // cannot commit that alone.
-    const remedy =
-      'if its disk is lost or copied, and the other voter runs with its data, call forceActive() or paxakos force-active';
-    return { ...found, remedy };
+    if (hasQuorum || !nextEpochOf(core).incarnations.has(self.id)) return found;
+    const remedy = `start the missing members. Only if no majority of the original disks is left, ${forceRemedy}`;
+    return { ...found, remedy: lostMajority(core)?.remedy ?? remedy };
   }
   if (!isConfirmed) return because('the other members have not confirmed its start');
   return isBehind(core, self.id) ? because(`it is ${lagOf(core, self.id)} rounds behind`) : undefined;

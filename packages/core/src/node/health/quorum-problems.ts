@@ -6,6 +6,7 @@ import { spareVotes } from '../../protocol/terms/quorum.ts';
 import { problem, removedProblem, seconds } from '../runtime/health-problem.ts';
 import type { Answers, HealthParts } from './health-parts.ts';
 import { removalOf } from './own-problems.ts';
+import { lostMajority, unconfirmedVoters } from './unconfirmed-voters.ts';
 import { cannotVote, lagOf, nextEpochOf } from './voter-progress.ts';
 import { absenceOf } from './wait-causes.ts';
 
@@ -36,14 +37,19 @@ export function quorumProblem(core: HealthParts, answers: Answers, waitedMs: num
     return { ...problem('notMember', message), code: 'noMajority' };
   }
   if (spare < 0) {
-    const communicationErrors = missing.map((node) => ({ node, data: undefined }));
-    const reasons = { abstentions: [], rejections: [], discards: [], communicationErrors };
+    const unconfirmed = unconfirmedVoters(core);
+    const { discards = [], communicationErrors = [] } = Object.groupBy(
+      missing.map((node) => ({ node, data: undefined })),
+      ({ node }) => (unconfirmed.includes(node) ? 'discards' : 'communicationErrors'),
+    );
+    const reasons = { abstentions: [], rejections: [], discards, communicationErrors };
     const ids = voters.map(([id]) => id);
-    const { message } = new NoQuorumError('none', reasons, ids, contacts.silentMsOf(silent));
+    const silentMs = contacts.silentMsOf(silent.filter((id) => !unconfirmed.includes(id)));
+    const { message } = new NoQuorumError('none', reasons, ids, silentMs);
     const absent = absenceOf(core, silent, waitedMs);
     const causes = [message, absent?.message, ...obstaclesOf(core, silent), core.moved.remedy];
     const found = problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
-    return { ...found, remedy: absent?.remedy ?? found.remedy };
+    return { ...found, remedy: (lostMajority(core) ?? absent ?? found).remedy };
   }
   // A member that has not answered the probe counts as down only if it has sent nothing else during the wait. Otherwise, it is only busy.
   const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs && !newcomers.isAdvanceVoter(id));

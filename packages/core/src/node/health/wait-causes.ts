@@ -5,6 +5,7 @@ import { spareVotes } from '../../protocol/terms/quorum.ts';
 import { remedies } from '../runtime/health-problem.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { HealthParts } from './health-parts.ts';
+import { lostMajority } from './unconfirmed-voters.ts';
 import { nextEpochOf } from './voter-progress.ts';
 
 /** An error names a new voter as the cause of an outage if that voter has been silent for this many milliseconds. */
@@ -49,7 +50,7 @@ function lacksCurrentVoters(core: HealthParts): boolean {
 export function adviceOnSilent(core: HealthParts, silent: readonly NodeId[]): string | undefined {
   const stranded = core.missing.adviceOnStranded(silent);
   if (stranded !== undefined) return stranded;
-  const absent = absenceOf(core, silent);
+  const absent = lostMajority(core) ?? absenceOf(core, silent);
   return absent && `${absent.message}: ${absent.remedy}`;
 }
 

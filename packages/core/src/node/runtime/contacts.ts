@@ -1,4 +1,5 @@
 import type { Clock, CommunicatorTrouble, Message, NodeId, RoundNum, Sender } from '../../contracts/index.ts';
+import type { IncarnationId } from '../../contracts/numbers.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
 import type { Protocol } from '../../protocol/index.ts';
 import { supportedAt } from '../../protocol/lead/heartbeat.ts';
@@ -29,6 +30,8 @@ export class Contacts {
   readonly #heardAt = new Map<NodeId, number>();
   /** The time of the last message from each node that has not joined the cluster yet, or that waits to be added. */
   readonly #askedAt = new Map<NodeId, number>();
+  /** The last `rejoin` request of each member, until that member answers under another incarnation. */
+  readonly #rejoins = new Map<NodeId, { readonly incarnation: IncarnationId; readonly at: number }>();
   /** The last known reason why each member cannot be heard. The key `undefined` stands for the whole bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
@@ -60,6 +63,8 @@ export class Contacts {
     const now = this.#clock.now();
     if (this.#heardAt.size > 4 * audience.length) this.#forgetFormerMembers();
     this.#heardAt.set(id, now);
+    if (message.type === 'rejoin') this.#rejoins.set(id, { incarnation: message.incarnation, at: now });
+    if (message.type === 'response' && message.incarnation !== this.rejoiningAs(id)) this.#rejoins.delete(id);
     // A message shows that the member can be heard again, but only once the cluster is founded. Before that, the protocol may
     // have refused this message.
     if (clusterId !== undefined) this.#obstacles.delete(id);
@@ -100,7 +105,7 @@ export class Contacts {
 
   #forgetFormerMembers(): void {
     const { audience } = this.#protocol.view;
-    for (const known of [this.#heardAt, this.#obstacles])
+    for (const known of [this.#heardAt, this.#obstacles, this.#rejoins])
       for (const id of known.keys())
         if (id !== undefined && !audience.some((member) => member.id === id)) known.delete(id);
   }
@@ -110,6 +115,12 @@ export class Contacts {
     const since = this.#clock.now() - runningMs;
     const isRecent = (at = Number.NEGATIVE_INFINITY): boolean => at > since;
     return id === this.#protocol.view.self.id || isRecent(this.#heardAt.get(id)) || isRecent(this.#askedAt.get(id));
+  }
+
+  /** Returns the incarnation under which a member keeps asking for its vote; `undefined` if it does not ask. */
+  rejoiningAs(id: NodeId): IncarnationId | undefined {
+    const request = this.#rejoins.get(id);
+    return request !== undefined && request.at > this.#clock.now() - runningMs ? request.incarnation : undefined;
   }
 
   /** Returns the time since the last message from any of these members, or since this node started, in milliseconds. */
