@@ -51,25 +51,6 @@ const ofCalls = [
     ['client', 'campaigns/tallies'],
   ),
   ...mutantsOf(
-    `${connection}/member-bus.ts`,
-    [
-      ['H41 a client sends an entry that its member must drop', '? tooLongAsText :', '? undefined :'],
-      ['H41 a client refuses a long entry that its member can read', 'this.#needsText(member) && ', ''],
-    ],
-    ['coordination', 'binary-values'],
-  ),
-  ...mutantsOf(
-    `${connection}/request-sender.ts`,
-    [
-      [
-        'H41 a refusal forgets the copies that were sent',
-        'error }, member, transmission.isInDoubt)',
-        'error }, member, false)',
-      ],
-    ],
-    ['link', 'request-sender'],
-  ),
-  ...mutantsOf(
     'packages/link/src/wire/client-message.ts',
     [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
     ['client', 'campaigns/tallies'],

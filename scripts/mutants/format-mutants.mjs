@@ -52,13 +52,14 @@ export const formatMutants = [
   ...mutantsOf(
     'packages/core/src/node/members/member-formats.ts',
     [
+      ['H41 the next format is written beside an older member', 'this.#readByAll(name) >= version', 'true'],
       [
-        'H41 raw bytes are written beside an older member',
-        '(storageFormat.name) < binaryVersion',
-        '(storageFormat.name) < 1',
+        'H41 a stored note makes a member too old',
+        'declared = this.#exchange.versionsOf(id);',
+        'declared = this.#declaredBy(id);',
       ],
     ],
-    binaryForm,
+    ['core', 'node/formats'],
   ),
   ...mutantsOf(
     `${src}/entry.ts`,
@@ -67,13 +68,7 @@ export const formatMutants = [
   ),
   ...mutantsOf(
     `${src}/frozen-state.ts`,
-    [
-      [
-        'H41 members compare the binary form',
-        'this.#parts(textOnly, dividedTextParts)',
-        'this.#parts(() => true, dividedTextParts)',
-      ],
-    ],
+    [['H41 members compare the binary form', '? textFormOf(part) : part', '? part : part']],
     binaryForm,
   ),
   ...mutantsOf(
@@ -86,14 +81,6 @@ export const formatMutants = [
       ],
     ],
     binaryForm,
-  ),
-  ...mutantsOf(
-    'packages/coordination/src/maps/member/local-map-store.ts',
-    [
-      ['H41 a map stores raw bytes beside an older member', 'return this.#time.allowsDates;', 'return true;'],
-      ['H41 a new member takes unknown formats for old ones', '() => this.awaitBinary(signal)', 'async () => false'],
-    ],
-    binaryValues,
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/member/serve-keys.ts',

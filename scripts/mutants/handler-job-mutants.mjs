@@ -34,7 +34,7 @@ export const handlerJobMutants = [
   ...of('schedules/jobs/job-attempt', simulation, [
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
-  ...of('coordination/maps/member/limits-upgrade', handlers, [
+  ...of('coordination/application-state/large-handler-jobs', handlers, [
     ['an entry commits under the narrow limits after an outage', "throw withEffect(error, 'none');", 'return;'],
   ]),
   ...of('coordination/state/combined/handler-jobs', handlers, [

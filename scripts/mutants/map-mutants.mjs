@@ -11,11 +11,6 @@ const restore = ['coordination', 'restore'];
 
 const ofChanges = [
   ...mutantsOf(
-    'packages/link/src/connection/cluster-connection.ts',
-    [['H41 a write fails while a member learns the formats of its peers', ' && !awaitsFormats', '']],
-    ['client', 'attempts'],
-  ),
-  ...mutantsOf(
     `${maps}/member/local-map-store.ts`,
     [
       [
@@ -224,11 +219,6 @@ const ofExpiry = [
       ['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling'],
       ['H25 a follower that deletes expired keys stays late', "status === 'following' && this.#hasTakenOver", 'false'],
     ],
-    dates,
-  ),
-  ...mutantsOf(
-    `${maps}/expiry/expiry-time.ts`,
-    [['H41 dates are written although a member is too old', 'this.#format.readByAll >= datesVersion', 'true']],
     dates,
   ),
   ...mutantsOf(

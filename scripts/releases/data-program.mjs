@@ -1,7 +1,7 @@
-// Writes the data directories of two clusters and of three replicas, or checks them. The record of a release contains a copy of each
+// Writes the data directories of four clusters and of three replicas, or checks them. The record of a release contains a copy of each
 // file `data-*.mjs`, which stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b, c, x, y, z, machine, shop and hall, a backup, an export, and facts.json;
+//   node data-program.mjs stop|kill   writes the directories of the nodes and replicas, a backup, an export, and facts.json;
 //                                     then stops, or is killed
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data. `paxakos restore --data` must have
@@ -16,6 +16,7 @@ import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, RetryAfterError, StateMap, startNode, startReplica } from 'paxakos';
 import { keyvStore, rateLimitStore, sessionStore } from 'paxakos/stores';
 import { checkAdvanceVoter, writeAdvanceVoter } from './data-advance-voter.mjs';
+import { checkFormats, writeFormats } from './data-formats.mjs';
 
 const [, , mode] = process.argv;
 const isWriting = ['stop', 'kill'].includes(mode);
@@ -594,7 +595,7 @@ async function check(nodes, [replica, shop, hall]) {
   for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
   if (shop !== undefined) await checkShops(shop, hall, facts);
-  if (mode === 'open') await Promise.all([checkNewcomer(nodes, last + 2), checkAdvanceVoter()]);
+  if (mode === 'open') await Promise.all([checkNewcomer(nodes, last + 2), checkAdvanceVoter(), checkFormats()]);
   console.log('all data is there');
 }
 
@@ -616,6 +617,6 @@ async function startReplicas() {
 const nodes = await Promise.all(ids.map(start));
 // The backup belongs to the three nodes.
 const replicas = mode === 'restore' ? [] : await startReplicas();
-const growing = isWriting ? await writeAdvanceVoter() : [];
+const others = isWriting ? [...(await writeAdvanceVoter()), ...(await writeFormats())] : [];
 await (isWriting ? write : check)(nodes, replicas);
-await Promise.all([...nodes, ...replicas, ...growing].map(async (each) => await each.stop()));
+await Promise.all([...nodes, ...replicas, ...others].map(async (each) => await each.stop()));

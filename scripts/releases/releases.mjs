@@ -20,7 +20,7 @@ export const releasesFolder = join(root, 'tests/releases');
 export const previousRelease = readFileSync(join(releasesFolder, 'latest'), 'utf8').trim();
 
 /** The `formatVersionMax` that keeps the way back to the previous release open. */
-export const previousFormatMax = 9;
+export const previousFormatMax = 10;
 
 /** Returns the path of a file or folder in the record of the previous release. */
 export const previousPath = (part) => join(releasesFolder, previousRelease, part);

@@ -2,4 +2,4 @@ export { ClusterReplacedError, ForbiddenError, QueryError } from '@paxakos/error
 export type { Authorize, ClientEvent, ClientHealth, ClientProblem, ClientRequest, ClientStatus } from '@paxakos/link';
 export { type Clients, type ClientsOptions, clients } from '@paxakos/link';
 export type { ConnectOptions } from './connect.ts';
-export { type Client, connect, type ManagedClient } from './connect.ts';
+export { type Client, connect } from './connect.ts';

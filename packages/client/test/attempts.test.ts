@@ -120,33 +120,6 @@ for (const [what, errorOf] of Object.entries(setbacks))
     t.deepEqual([await commit.applied(), await cluster.sumAt('b')], [1, 1]);
   });
 
-test.serial('attempts: a member serves what a client of 0.10.2 sends until it has learnt the formats', async (t) => {
-  const { cluster, clock, client, failures, attempts } = await failing();
-  const original = Reflect.get(MemberBus.prototype, 'send');
-  // Such a client asks for no single attempt, does not mark its watches, and sends no receipt.
-  const send = mock.method(
-    MemberBus.prototype,
-    'send',
-    function (this: MemberBus, ...[member, message]: Parameters<MemberBus['send']>) {
-      const plain = { ...message, isAttempt: false, watch: undefined };
-      if (message.type !== 'receipt') original.call(this, member, plain);
-    },
-  );
-  t.teardown(() => send.mock.restore());
-  failures.push(lost(), lost());
-  await clock.run(client.append(add(1)));
-  t.deepEqual([attempts, await cluster.sumAt('b')], [['c', 'c', 'c'], 1]);
-
-  const value = 'x'.repeat(100_000);
-  const { items } = collect(client.maps.config.watch('large'));
-  await clock.pass(100);
-  await clock.run(cluster.node('a').maps.config.set('large', value));
-  // Together, the answers exceed the member's window.
-  for (let read = 0; read < 50; read += 1)
-    t.true((await clock.run(client.maps.config.get('large'), 1_000))?.value === value);
-  t.is(items.length, 1);
-});
-
 test('attempts: an entry that waits for a majority keeps its round, and gets no second copy', async (t) => {
   const cluster = await startedCluster(7, { flags: { heartbeats: false, ensureLeadership: false } });
   const { clock, network } = cluster;
@@ -348,21 +321,4 @@ test('H53 attempts: a request that is sent again is in doubt only if its member 
     lossy.set({ isCut: false });
     t.like(await clock.run(appending), { code: 'PAXAKOS_UNACCEPTABLE', effect });
   }
-});
-
-test('H41: a change of a map waits while its member, like one of 0.10, lacks the formats of a peer', async (t) => {
-  const refusals: UpgradeError[] = [];
-  const { clock, client } = await failing((cluster) => {
-    cluster.installBelow = ({ aroundAppend }) =>
-      aroundAppend((next) => (entry, options) => {
-        const refusal = refusals.shift();
-        return refusal === undefined ? next(entry, options) : Promise.reject(refusal);
-      });
-  });
-  const refusalFor = (version?: number) => new UpgradeError('a batch', 9, new Map([['b', version]]), 'maps');
-  refusals.push(refusalFor(), refusalFor(), refusalFor());
-  t.is(await clock.run(client.maps.stock.increment('k')).then(() => refusals.length), 0);
-  t.is((await clock.run(client.maps.stock.get('k')))?.value, 1);
-  refusals.push(refusalFor(8));
-  t.like(await clock.failure(client.maps.stock.set('k', 2)), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
 });

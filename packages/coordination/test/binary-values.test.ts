@@ -1,5 +1,5 @@
-// Goal: a map stores long byte arrays as they are, unless a member cannot read them, and each client gets values in a form that it reads (H41).
-// Method: members and clients on a virtual network. A client whose codec reads only JSON stands for a client of 0.10.
+// Goal: a map stores long byte arrays as they are, and each client gets values in a form that it reads (H41).
+// Method: members and clients on a virtual network. A client whose codec reads only JSON stands for a client that asks for the text form.
 import { type Codec, jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { add, ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
@@ -7,56 +7,28 @@ import { add, ClientCluster, mapUsers, startedCluster } from './client-cluster.t
 const bytesOf = (length: number): Uint8Array => new Uint8Array(length).map((_, at) => at * 7 + (at >>> 8));
 const isSame = (value: unknown, bytes: Uint8Array): boolean => Buffer.from(value as Uint8Array).equals(bytes);
 
-for (const [user, mapsOf] of Object.entries(mapUsers)) {
-  for (const [form, options, storedBytes] of [
-    ['as they are', {}, 30_000],
-    ['as base64 while a member reads only format 9', { formatVersionMax: 9 }, 40_000],
-  ] as const)
-    test(`H41: a ${user} stores bytes ${form}`, async (t) => {
-      const cluster = await startedCluster();
-      await cluster.clock.run(cluster.node('b').stop());
-      await cluster.start('b', options);
-      await cluster.clock.pass(2_000);
-      const maps = await mapsOf(cluster);
-      const bytes = bytesOf(30_000);
-      await cluster.clock.run(maps.config.set('k', bytes));
-      t.true(isSame((await cluster.clock.run(maps.config.get('k')))?.value, bytes));
-      const usage = await cluster.clock.run(maps.getLimits());
-      t.is(Math.floor(usage.bytes / 100) * 100, storedBytes);
-    });
-
-  test(`H41: a ${user} refuses only the value that is too long as base64, while the members read only format 9`, async (t) => {
-    const cluster = await startedCluster(7, { formatVersionMax: 9 });
-    const { config } = await mapsOf(cluster);
-    const calls = [config.set('long', bytesOf(900_000)), config.set('short', bytesOf(900))];
-    const [long, short] = await cluster.clock.run(Promise.allSettled(calls));
-    t.regex(String((long as PromiseRejectedResult).reason), /"long" in map config .* a third more/);
-    t.is(short?.status, 'fulfilled');
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  test(`H41: a ${user} stores bytes as they are`, async (t) => {
+    const cluster = await startedCluster(7, { formatVersionMax: 10 });
+    const maps = await mapsOf(cluster);
+    const bytes = bytesOf(30_000);
+    await cluster.clock.run(maps.config.set('k', bytes));
+    t.true(isSame((await cluster.clock.run(maps.config.get('k')))?.value, bytes));
+    const usage = await cluster.clock.run(maps.getLimits());
+    t.is(Math.floor(usage.bytes / 100) * 100, 30_000);
   });
-}
 
-for (const [formatVersionMax, expected] of [
-  [9, /^unknown: .*entry .* a third more/],
-  [10, /^committed$/],
-] as const)
-  test(`H41: an entry that is too long as text ends soon, if its client moves to a member of format ${formatVersionMax}`, async (t) => {
-    const cluster = await startedCluster();
-    const { clock, network } = cluster;
-    await clock.run(cluster.node('b').stop());
-    await cluster.start('b', { formatVersionMax });
-    await clock.pass(2_000);
-    const client = await cluster.connect('w', 'a');
-    await clock.run(client.append(add(1)));
-    for (const id of ['a', 'c']) network.link('w', id).set({ loss: 1 });
-    const startedAt = clock.now;
-    const long = client.append({ ...add(1), bytes: new Uint8Array(13 * 2 ** 20) } as never).then(
-      () => 'committed',
-      ({ effect, cause }) => `${effect}: ${cause?.message}`,
-    );
-    const [result] = await clock.run(Promise.all([long, client.append(add(1))]));
-    t.regex(result, expected);
-    t.true(clock.now - startedAt < 10_000, `${clock.now - startedAt} ms`);
-  });
+test('H41: an entry that would be too long as text commits if its client moves to another member', async (t) => {
+  const cluster = await startedCluster();
+  const { clock, network } = cluster;
+  const client = await cluster.connect('w', 'a');
+  await clock.run(client.append(add(1)));
+  for (const id of ['a', 'c']) network.link('w', id).set({ loss: 1 });
+  const startedAt = clock.now;
+  const long = client.append({ ...add(1), bytes: new Uint8Array(13 * 2 ** 20) } as never);
+  await clock.run(Promise.all([long, client.append(add(1))]));
+  t.true(clock.now - startedAt < 10_000, `${clock.now - startedAt} ms`);
+});
 
 test('H41: a client that reads only JSON gets binary values through each kind of read', async (t) => {
   const cluster = await startedCluster();

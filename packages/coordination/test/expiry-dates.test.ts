@@ -15,8 +15,9 @@ async function datedCluster(wrongMs: Record<string, number> = {}, first: Record<
   const { clock, ids } = cluster;
   const disks = new Map(ids.map((id) => [id, new TestDisk()]));
   const views = new Map<string, { kill(): void }>();
-  const start = (id: string, options: object = {}) => {
-    const view = Object.assign(clock.view(), { wallNow: () => epochMs + clock.now + (wrongMs[id] ?? 0) });
+  const start = (id: string, { hasDates = true, ...options }: { hasDates?: boolean } = {}) => {
+    const wallNow = () => epochMs + clock.now + (wrongMs[id] ?? 0);
+    const view = Object.assign(clock.view(), hasDates && { wallNow });
     views.set(id, view);
     return cluster.start(id, { clock: view, storage: (disks.get(id) as TestDisk).storage(), ...options });
   };
@@ -111,18 +112,22 @@ test('H24: a key ages while its cluster has no majority', async (t) => {
   t.is(await clock.run(reading), undefined);
 });
 
-test('H41: the maps get dates only once each member reads them, and stored keys keep their remaining time', async (t) => {
-  const { cluster, clock, start, kill, goDown, frozen } = await datedCluster({}, { b: { formatVersionMax: 9 } });
+test('H41: keys that were stored without dates keep their remaining time once the maps get dates', async (t) => {
+  const undated = { hasDates: false };
+  const { cluster, clock, start, kill, goDown, frozen } = await datedCluster(
+    {},
+    { a: undated, b: undated, c: undated },
+  );
   const { stock } = (await cluster.connect('w', 'c')).maps;
   await clock.run(stock.set('k', 1, { ttlMs: 60_000 }));
   t.is(await clock.run(stock.getClusterTime()), undefined);
   await clock.pass(20_000);
-  t.is((await frozen()).format, 9);
+  t.is((await frozen()).epochMs, undefined);
   for (const id of cluster.ids) kill(id);
   await clock.pass(600_000);
   await Promise.all(cluster.ids.map((id) => start(id)));
   await clock.pass(3_000);
-  t.is((await frozen()).format, 10);
+  t.not((await frozen()).epochMs, undefined);
   await goDown(10_000);
   const leftMs = (await clock.run(stock.getExpiry('k')))?.expiresInMs as number;
   t.true(leftMs > 22_000 && leftMs < 32_000, `${leftMs} ms`);
@@ -130,11 +135,10 @@ test('H41: the maps get dates only once each member reads them, and stored keys 
   t.true(Math.abs((time?.reached as number) - epochMs - clock.now) < 50);
 });
 
-test('dates: a key costs no entry between its change and its deletion, and maps without such keys stay in format 9', async (t) => {
-  const { cluster, clock, frozen } = await datedCluster();
+test('dates: a key costs no entry between its change and its deletion', async (t) => {
+  const { cluster, clock } = await datedCluster();
   const { stock } = cluster.node('a').maps;
-  await clock.run(Promise.all([stock.set('k', 1), stock.increment('k')]));
-  t.is((await frozen()).format, 9);
+  await clock.run(stock.set('k', 1));
   const types = entryTypesAt(cluster, 'a');
   await clock.run(stock.set('k', 1, { ttlMs: 8_000 }));
   await clock.pass(10_000);

@@ -198,12 +198,12 @@ test('H121: a dead run of a group does not hide the living one, with snapshots o
   }
 });
 
-test('H121: a job with a group needs format 9, and an offer from before it got its group cannot start it', (t) => {
-  const { state, text, set, start, plan, versionOf } = grouped();
+test('H121: an offer from before a job got its group cannot start it', (t) => {
+  const { text, set, start, plan, versionOf } = grouped();
   plan();
   const version = versionOf();
   set(key, text());
-  t.deepEqual([state().maps.format, start('x', { version })], [9, undefined]);
+  t.is(start('x', { version }), undefined);
 });
 
 test('H112: a start that a replay finds with another group than it had takes effect as before', (t) => {

@@ -151,12 +151,9 @@ const floods: Record<string, (at: number) => string> = {
 };
 
 for (const [user, mapsOf] of Object.entries(mapUsers))
-  for (const [order, keyOf, options] of [
-    ...Object.entries(floods).map(([order, keyOf]) => [`${order} keys flood it`, keyOf, {}] as const),
-    ['a member reads only format 9', undefined, { formatVersionMax: 9 }] as const,
-  ])
-    test(`delete: a prefix on a ${user} leaves no old count, and ends, while users count on and ${order}`, async (t) => {
-      const cluster = await startedCluster(7, options);
+  for (const [order, keyOf] of Object.entries(floods))
+    test(`delete: a prefix on a ${user} leaves no old count, and ends, while users count on and ${order} keys flood it`, async (t) => {
+      const cluster = await startedCluster();
       const { clock } = cluster;
       const { stock } = await mapsOf(cluster);
       const others = cluster.node('a').maps.stock;
@@ -167,7 +164,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers))
       const deleting = stock.delete({ prefix: 'c/' }).finally(() => (isOver = true));
       for (let turn = 0; !isOver && turn < 40; turn += 1) {
         for (const key of busy) void others.increment(key);
-        for (let at = 0; keyOf !== undefined && at < 600; at += 1) void others.set(keyOf(turn * 600 + at), 0);
+        for (let at = 0; at < 600; at += 1) void others.set(keyOf(turn * 600 + at), 0);
         await clock.pass(10);
       }
       t.true(isOver);

@@ -294,7 +294,7 @@ test('H110: a call that follows another commits only on the key as that call has
   const after = (follows: number, version = 1) => ({ ...set, conditions: [{ ...address, version, follows }] });
   const lastOf = (...calls: (MapCall | 'refused')[]) => {
     const table = new MapTable();
-    table.room.add('application', 65_535, 0);
+    table.room.add('application', 1_048_575, 0);
     const entry = { id: 'x', type: 'map/batch', bytes: encodeBatch(calls) } as const;
     return decodeOutcomes(table.handlers['map/batch'](entry, {} as never)).at(-1)?.type;
   };

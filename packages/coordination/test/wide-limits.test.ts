@@ -1,8 +1,9 @@
 // Goal: format 10 widens the default limits once, keeps those of the application, and survives a snapshot. Method: entries applied to a table.
 import test from 'ava';
-import { emptyBatchOf, encodeBatch } from '../src/state/entries/map-batch.ts';
+import { encodeBatch } from '../src/state/entries/map-batch.ts';
 import type { LimitsChange } from '../src/state/entries/map-entry.ts';
 import { MapTable } from '../src/state/table/map-table.ts';
+import { batchOf } from './stored-batch.ts';
 
 function apply(table: MapTable, bytes: Uint8Array): void {
   table.handlers['map/batch']({ id: 'x', type: 'map/batch', bytes }, { round: 1 } as never);
@@ -10,14 +11,14 @@ function apply(table: MapTable, bytes: Uint8Array): void {
 
 function setLimits(table: MapTable, limits: Partial<LimitsChange>): void {
   const step = { kind: 'limits', keysMax: 0, bytesMax: 0, ...limits } as const;
-  apply(table, encodeBatch([{ conditions: [], operations: [], step }]));
+  apply(table, batchOf(9, [{ conditions: [], operations: [], step }]));
 }
 
 test('format 10 widens the default of all maps, but neither the limit of one map nor the quota of jobs', (t) => {
   const table = new MapTable();
   setLimits(table, { map: 'sessions', keysMax: 16_384, bytesMax: 2 ** 24 });
   t.like(table.usage, { keysMax: 65_536, maps: { sessions: { keysMax: 16_384 } } });
-  apply(table, emptyBatchOf(10));
+  apply(table, encodeBatch([]));
   for (const each of [table, new MapTable(table.freeze())]) {
     const maps = { sessions: { keysMax: 16_384 } };
     t.like(each.usage, { keysMax: 1_048_576, bytesMax: 2 ** 26, maps });
@@ -28,13 +29,13 @@ test('format 10 widens the default of all maps, but neither the limit of one map
 test('a number of keys that the application has set stays, before and after format 10', (t) => {
   const before = new MapTable();
   setLimits(before, { keysMax: 100_000 });
-  apply(before, emptyBatchOf(10));
+  apply(before, encodeBatch([]));
   t.is(before.usage.keysMax, 100_000);
 
   const after = new MapTable();
-  apply(after, emptyBatchOf(10));
+  apply(after, encodeBatch([]));
   setLimits(after, { keysMax: 65_536 });
   const restored = new MapTable(after.freeze());
-  apply(restored, emptyBatchOf(10));
+  apply(restored, encodeBatch([]));
   t.is(restored.usage.keysMax, 65_536);
 });

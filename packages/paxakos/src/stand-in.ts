@@ -131,13 +131,9 @@ async function until(isOver: () => boolean): Promise<void> {
 }
 
 function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {
-  const stored: Record<string, number> = {};
-  const noteUse = (format: string, version: number): void => {
-    stored[format] = version;
-  };
   const service = {
     name: 'the stopped service',
-    reads: (format: string): number => formats[format] ?? stored[format] ?? 1,
+    reads: (format: string): number => formats[format] ?? 1,
     handles: (): boolean => true,
   };
   return {
@@ -148,7 +144,7 @@ function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: Stand
     ...(hasBackup ? { tuning: { foundingDelayMs: 1 } } : { starting: { as: 'join' } }),
     storage,
     transport: memoryNetwork().transport(id),
-    standbys: { all: [service], onChange: () => () => {}, noteUse },
+    standbys: { all: [service], onChange: () => () => {} },
     logger: false,
     elections: true,
     schedules: true,

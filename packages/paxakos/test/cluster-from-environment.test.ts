@@ -19,8 +19,8 @@ const read = { id: 'a', members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }], transp
 
 test('clusterFromEnvironment: returns nothing for absent, empty and other variables', (t) => {
   t.deepEqual(clusterFromEnvironment({ PAXAKOS_ID: '', PAXAKOS_BUS: '""\r', PAXAKOS_SERVICE_HOST: 'x' }), {});
-  const alone = { PAXAKOS_DATA: 'd', PAXAKOS_FORMAT_VERSION_MAX: '9' };
-  t.deepEqual(clusterFromEnvironment(alone), { storage: 'd', formatVersionMax: 9 });
+  const alone = { PAXAKOS_DATA: 'd', PAXAKOS_FORMAT_VERSION_MAX: '10' };
+  t.deepEqual(clusterFromEnvironment(alone), { storage: 'd', formatVersionMax: 10 });
 });
 
 test('H104 clusterFromEnvironment: refuses half a configuration with the missing name', (t) => {

@@ -1,5 +1,6 @@
 // Goal: the jobs of a handler commit with its entry, run until they have finished once, and never stop a member. Method: nodes on a virtual
 // clock, whose entries say what the handler does.
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import type { JobRun, Schedules } from '@paxakos/schedules';
 import '@paxakos/schedules';
 import test from 'ava';
@@ -219,10 +220,21 @@ test('applyWith: a unit test may leave plan and cancel out, or pass its own', (t
   t.deepEqual(plans, [['mail', 'order', { at: 2 }]]);
 });
 
-test('H112: a handler plans a large job from the first entry on, but not beside a member that would refuse it', async (t) => {
+test('H112: a handler plans a large job from the first entry on, but not in the replay of an entry from before the wide limits', async (t) => {
   const data = 'x'.repeat(1_008 * 1_024 - 2);
   const cluster = new Planning(['a', 'b', 'c']);
-  await cluster.startAll(cluster.member, { ...options, formatVersionMax: 9 });
+  // This leaves a log in format 9, whose batches have no time in their header.
+  const narrow = defineInternalDecoration()({
+    name: 'narrow',
+    install({ checkAppends }) {
+      checkAppends((entry) => {
+        const bytes = entry.type === 'map/batch' ? Reflect.get(entry, 'bytes') : [];
+        if (bytes[0] === 10) Reflect.set(entry, 'bytes', bytes.slice(1).with(0, 9));
+      });
+      return {};
+    },
+  });
+  await cluster.startAll(cluster.member, { ...options, decorations: [narrow] });
   await cluster.act(({ plan }) => plan('mail', 'early', { data }));
   // Each member replays the early entry with the new limit in its code.
   for (const id of ['a', 'b', 'c']) {

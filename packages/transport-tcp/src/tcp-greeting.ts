@@ -65,7 +65,7 @@ export interface GreetingAnswers {
  */
 export class TcpGreeting {
   readonly #identity: GreetingIdentity;
-  /** The keys that this node proves and accepts. `noKey` comes first, because a listener of 0.10.2 checks only the first proof. */
+  /** The keys that this node proves and accepts. */
   readonly #keys: readonly [string] | readonly [string, string];
 
   constructor(identity: GreetingIdentity) {

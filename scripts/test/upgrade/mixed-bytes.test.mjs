@@ -1,6 +1,6 @@
 // Goal: byte arrays in maps and in a state survive a roll from the previous release and back, and clients of that release read them in any form
-// (H41). Method: the real code of both releases runs on a virtual clock. The last test gives a real directory to the previous release.
-import { cpSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+// (H41). Method: the real code of both releases runs on a virtual clock.
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { seedCount } from '@paxakos/testing';
@@ -38,15 +38,15 @@ class MixedBytes extends TwoReleases {
     return { maps: { m: true }, member: releases[release].defineMember({ state }) };
   }
 
-  async start(id, release) {
+  async start(id, release, more) {
     if (!memberIds.includes(id)) return await super.start(id, release);
-    await super.start(id, release, { snapshotEveryBytes: 500_000, features: { verify: { intervalMs: 500 } } });
+    await super.start(id, release, { snapshotEveryBytes: 500_000, features: { verify: { intervalMs: 500 } }, ...more });
     this.processes.get(id).api.verify.onCheck(({ type }) => this.checks.push(type));
   }
 
-  async startWith(members, keepsWayBack) {
+  async startWith(members, keepsWayBack, more) {
     this.keepsWayBack = keepsWayBack;
-    for (const id of memberIds) await this.start(id, members);
+    for (const id of memberIds) await this.start(id, members, more);
     await this.clock.until(() => memberIds.every((id) => this.processes.get(id).api.participation.type === 'active'));
     await this.start('x', 'former');
     await this.start('y', 'present');
@@ -128,6 +128,19 @@ test.serial('H41: a client of the previous release reads the raw bytes of an upg
   await world.stopAll();
 });
 
+test.serial('H41: a client uses members of the previous release that hold format 10 back', async (t) => {
+  const world = new MixedBytes(releases, 1);
+  await world.startWith('former', true, { formatVersionMax: 9 });
+  const client = world.processes.get('y');
+  const { m } = client.api.maps;
+  await world.clock.run(Promise.all(Array.from({ length: 2_500 }, (_, at) => m.set(`gone/${at}`, at))));
+  t.is(await world.clock.run(m.delete({ prefix: 'gone/' })), 2_500);
+  await world.clock.run(world.write(client, 70_000));
+  await t.throwsAsync(world.clock.run(m.set('long', bytesOf(1_000_000))), { message: /formatVersionMax: 9/ });
+  await world.assertIntact(t, [70_000]);
+  await world.stopAll();
+});
+
 const from = Number(process.env.FROM ?? 0);
 // In the first seed, a restarted member refuses a client's raw bytes, because it does not know the formats of its peers yet.
 const seeds = new Set([990_143, ...Array.from({ length: seedCount(30, 3) }, (_, at) => from + at)]);
@@ -152,24 +165,3 @@ for (const seed of seeds)
     await world.assertIntact(t, lengths);
     await world.stopAll();
   });
-
-test.serial('H41: the previous release refuses raw bytes in a log or a snapshot, and leaves them intact', async (t) => {
-  const start = (release, name) => {
-    const { defineMember, startNode } = releases[release];
-    const options = { id: 'a', members: ['a'], transport: 'memory:bytes', storage: join(folder, name) };
-    return startNode({ ...options, member: defineMember({ state }), logger: false });
-  };
-  const put = async (node, id) => (await node.append({ id, type: 'put', image: bytesOf(70_000) })).applied();
-  const first = await start('present', 'stopped');
-  await put(first, 'first');
-  // A stop stores a snapshot, so only this copy has the bytes in its log.
-  const filter = (path) => !statSync(path).isSocket();
-  cpSync(join(folder, 'stopped'), join(folder, 'killed'), { recursive: true, filter });
-  await first.stop();
-  for (const name of ['stopped', 'killed']) {
-    t.log((await t.throwsAsync(start('former', name))).message);
-    const second = await start('present', name);
-    t.true(isIntact(await put(second, 'second'), 70_000));
-    await second.stop();
-  }
-});

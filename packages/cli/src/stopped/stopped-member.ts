@@ -26,7 +26,7 @@ import { ownerOf } from './stored-owner.ts';
 import { unreadableEntryIn } from './unreadable-entry.ts';
 
 /** The formats that every supported release reads. A change uses them if the service has recorded none, as with a codec of its own. */
-const floorFormats = { leases: 3, coordination: 2, maps: 9 } as const;
+const floorFormats = { leases: 3, coordination: 2, maps: 10 } as const;
 
 export class StoppedMember {
   readonly purpose: Purpose;

@@ -207,18 +207,13 @@ test('map import: a mistake after the first request names its line, and changes 
 test('map import: the check counts bytes in the form in which the cluster stores them', async (t) => {
   const lineOf = (key: string, length: number): string =>
     `${JSON.stringify({ key, value: { $bytes: Buffer.alloc(length).toBase64() } })}\n`;
-  const inputs = [
-    [lineOf('long', 900_000), 2],
-    [lineOf('a', 500_000) + lineOf('b', 500_000), 6],
-  ] as const;
-  for (const formatVersionMax of [9, 10])
-    for (const [lines, codeAsText] of inputs) {
-      const { to, cli } = await start(t, true, { formatVersionMax });
-      await to.setLimits({ bytesMax: 1_100_000 });
-      const { code, err } = await cli('import to -', linesOf(1) + lines);
-      t.is(code, formatVersionMax === 9 ? codeAsText : 0, err);
-      t.is((await to.get('k0'))?.value, formatVersionMax === 9 ? undefined : 1);
-    }
+  for (const lines of [lineOf('long', 900_000), lineOf('a', 500_000) + lineOf('b', 500_000)]) {
+    const { to, cli } = await start(t, true);
+    await to.setLimits({ bytesMax: 1_100_000 });
+    const { code, err } = await cli('import to -', linesOf(1) + lines);
+    t.is(code, 0, err);
+    t.is((await to.get('k0'))?.value, 1);
+  }
 });
 
 test('map import: a schema gets a StateMap as it was exported', async (t) => {

@@ -138,6 +138,3 @@ export interface Locks {
    */
   revoke(name: string, options?: RevokeOptions): Promise<readonly HoldingClaim[]>;
 }
-
-/** Another name of `Locks`. */
-export type ManagedLocks = Locks;

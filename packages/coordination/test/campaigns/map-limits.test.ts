@@ -4,8 +4,8 @@ import { isPaxakosError } from '@paxakos/core';
 import test from 'ava';
 import { coordinated } from '../../src/index.ts';
 import { pluginMap } from '../../src/maps/plugin-map.ts';
-import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { ClientCluster, mapUsers, startedCluster } from '../client-cluster.ts';
+import { batchOf } from '../stored-batch.ts';
 
 /** Starts a cluster whose maps `visitors` and `few` have this many keys together. */
 async function clusterWith(keys: number, ids: string[], options: object = {}) {
@@ -19,7 +19,7 @@ async function clusterWith(keys: number, ids: string[], options: object = {}) {
         value: Uint8Array.of(49),
       }));
       state.apply(
-        { id: 'x', type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) } as never,
+        { id: 'x', type: 'map/batch', bytes: batchOf(9, [{ conditions: [], operations }]) } as never,
         {} as never,
       );
     }
@@ -69,13 +69,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.like(await clock.run(all.getLimits()), { keyCount: 65_537 });
   });
 
-  test(`limits: the maps of 0.10 grow beyond their former limit for a ${user}, once each member reads the wide one`, async (t) => {
-    const cluster = await clusterWith(65_536, ['c'], { formatVersionMax: 9 });
-    const { clock } = cluster;
-    const old = await mapsOf(cluster);
-    t.like(await clock.failure(old.stock.set('k', 1)), { code: 'PAXAKOS_MAP_FULL' });
-    t.like(await clock.run(old.getLimits()), { keysMax: 65_536 });
-
+  test(`limits: the stored maps of format 9 grow beyond their former limit for a ${user}`, async (t) => {
     const upgraded = await clusterWith(65_536, ['c']);
     const all = await mapsOf(upgraded);
     t.like(await upgraded.clock.run(all.getLimits()), { keysMax: 1_048_576 });

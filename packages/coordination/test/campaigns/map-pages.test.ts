@@ -4,10 +4,11 @@ import { jsonCodec } from '@paxakos/core';
 import { seeded } from '@paxakos/testing';
 import test from 'ava';
 import { VersionTimes } from '../../src/maps/expiry/version-times.ts';
-import { decodeOutcomes, encodeBatch } from '../../src/state/entries/map-batch.ts';
+import { decodeOutcomes } from '../../src/state/entries/map-batch.ts';
 import type { CallOperation, MapCall } from '../../src/state/entries/map-entry.ts';
 import type { FrozenMaps } from '../../src/state/table/frozen-maps.ts';
 import { MapTable } from '../../src/state/table/map-table.ts';
+import { batchOf } from '../stored-batch.ts';
 
 const none = { conditions: [], operations: [] };
 const value = Uint8Array.of(49);
@@ -15,7 +16,7 @@ const limits = (keysMax: number, bytesMax = 0): MapCall => ({ ...none, step: { k
 const apply = (table: MapTable, entry: { readonly type: string; readonly [field: string]: unknown }): unknown =>
   table.handlers[entry.type as 'map/batch'](entry as never, {} as never);
 const call = (table: MapTable, one: MapCall, version = 9): string | undefined =>
-  decodeOutcomes(apply(table, { type: 'map/batch', bytes: encodeBatch([one]).with(0, version) }))[0]?.type;
+  decodeOutcomes(apply(table, { type: 'map/batch', bytes: batchOf(version, [one]) }))[0]?.type;
 const change = (table: MapTable, ...operations: CallOperation[]) => call(table, { conditions: [], operations });
 const textOf = (frozen: FrozenMaps): string => new TextDecoder().decode(jsonCodec.encode(frozen));
 const restored = (table: MapTable): MapTable =>
@@ -92,8 +93,7 @@ test('keepTtl: an entry of an older format cannot use it, because older members 
   const table = new MapTable();
   const kept = { map: 'm', key: 'k', value, keepTtl: true };
   call(table, { conditions: [], operations: [{ map: 'm', key: 'k', value, ttlMs: 5 }] }, 2);
-  const bytes = encodeBatch([{ conditions: [], operations: [kept] }]);
-  apply(table, { type: 'map/batch', bytes: Uint8Array.of(3, ...bytes.subarray(1)) });
+  apply(table, { type: 'map/batch', bytes: batchOf(3, [{ conditions: [], operations: [kept] }]) });
   t.is(table.version, 1);
   apply(table, { type: 'map/transact', conditions: [], operations: [kept] });
   t.deepEqual([table.get('m', 'k'), table.format], [{ map: 'm', key: 'k', version: 2, value }, 3]);

@@ -7,17 +7,13 @@ import test from 'ava';
 import { coordinated, type MapOperation } from '../../src/index.ts';
 import { encodeKeys, encodeResults } from '../../src/maps/wire/key-query.ts';
 import { combinedState } from '../../src/state/combined/coordinated.ts';
-import { type BatchCall, encodeBatch } from '../../src/state/entries/map-batch.ts';
+import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { jobPlanner } from '../../src/state/jobs/job-plans.ts';
+import { batchOf } from '../stored-batch.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));
 const hex = (bytes: unknown): string => Buffer.from(bytes as Uint8Array).toString('hex');
 const value = Uint8Array.of(49);
-
-/** Returns a batch as an earlier release has stored it. */
-function batchOf(version: number, calls: readonly BatchCall[]): Uint8Array {
-  return encodeBatch(calls).with(0, version);
-}
 
 function stateAfter(entries: readonly object[]): { readonly frozen: string; readonly outcomes: readonly unknown[] } {
   const factory = coordinated();
@@ -248,7 +244,7 @@ test('golden: the formats of version 10', (t) => {
   const { frozen, outcomes } = stateAfter([
     ...first,
     { type: 'map/tick', version: 2, from: 0, to: 9 },
-    { type: 'map/batch', bytes: encodeBatch([timed('seen'), timed('later')]) },
+    { type: 'map/batch', bytes: batchOf(9, [timed('seen'), timed('later')]) },
     { type: 'map/tick', version: 10, from: 0, time: 1_700_000_000_000, upTo: 7 },
     { type: 'map/tick', version: 10, from: 9, time: 1_800_000_000_000, upTo: 6 },
     { type: 'map/batch', bytes: dated },

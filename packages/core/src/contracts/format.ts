@@ -43,6 +43,4 @@ export interface Standbys {
   readonly all: readonly Standby[];
   /** Calls `listener` after each change of `all`. Returns a function that removes the listener. */
   onChange(listener: () => void): () => void;
-  /** Called if the log or a snapshot may have a version of a format that the state does not report. A process that cannot read it is no standby. */
-  noteUse?(format: string, version: number): void;
 }

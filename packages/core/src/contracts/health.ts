@@ -98,7 +98,7 @@ export type HealthProblemCode =
   | 'memberStranded'
   /** Another member is listed as a voter, but does not vote yet: it is catching up, cannot apply the log, or does not answer. */
   | 'memberJoining'
-  /** Another member cannot read what this release writes: it runs a release that is too old, or has a `formatVersionMax` below 9. */
+  /** Another member cannot read what this release writes, because its release is too old. */
   | 'memberTooOld'
   /** Committed entries cannot be applied because an earlier round is undecided, and this node has no `autofill` decoration to fill that round. */
   | 'gapOpen'

@@ -141,6 +141,8 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
   readonly overlapsLargeEntries: boolean;
   /** The number and size of the application's appends that are waiting for earlier ones, and have not been passed to a route yet. */
   readonly waitingAppends: { readonly count: number; readonly bytes: number };
+  /** Returns true if the cluster may begin to write the formats that this release adds: all members and their standbys read them. */
+  allowsNextFormat(this: void): boolean;
   /** Checks and normalises a node's address with `Transport.checkedAddress`. Returns the address as it is if the bus uses no addresses. */
   checkedAddress(this: void, node: NodeInfo): string | undefined;
   /** Begins to store a snapshot if one is due, as it is if `lowSpace` is set and the state has changed. */

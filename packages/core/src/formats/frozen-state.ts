@@ -1,11 +1,9 @@
-import { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
-import type { Standbys } from '../contracts/format.ts';
+import { textFormOf } from '../bytes/binary-form.ts';
+import { isBytes } from '../bytes/is-bytes.ts';
 import { type ApplyContext, type Codec, InvalidError, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import type { DividedPart } from '../contracts/internal-host.ts';
-import { noteBinaryUse } from '../internal/format-exchange.ts';
 import { syncResult } from '../internal/state-results.ts';
 import { type CheckParts, MapCheck } from '../values/check-maps-encoded.ts';
-import { type BinaryGate, textOnly } from '../values/encode-json.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { dividedTextParts, encodeJsonParts } from '../values/json-parts.ts';
 import { ValueCopy } from '../values/value-copy.ts';
@@ -50,7 +48,7 @@ export class FrozenState {
     try {
       const value = syncResult('freeze', state.freeze());
       this.maps = new MapCheck(value, parts);
-      const [first, second] = this.#hasDefaultCodec ? encodeJsonParts(value, () => true) : this.maps.encode();
+      const [first, second] = this.#hasDefaultCodec ? encodeJsonParts(value, 'binary') : this.maps.encode();
       const isWhole = first !== undefined && second === undefined;
       this.#detachSteps = isWhole ? this.#keep([first], parts.codec) : this.#detach(value, parts);
       if (isWhole) this.detach();
@@ -87,23 +85,22 @@ export class FrozenState {
   }
 
   /** Yields the encoded state for a snapshot. Throws a `SnapshotError` if the codec fails. */
-  parts(allowsBinary: BinaryGate = textOnly): Generator<Uint8Array> {
-    return this.#parts(allowsBinary, (value) => encodeJsonParts(value, allowsBinary));
+  parts(): Generator<Uint8Array> {
+    return this.#parts((value) => encodeJsonParts(value, 'binary'));
   }
 
-  /** Like `parts`, but equal states give equal parts on all members, whichever formats each of them may store (H41). */
-  comparableParts(): Generator<Uint8Array | DividedPart> {
-    return this.#parts(textOnly, dividedTextParts);
+  /** Like `parts`, but in the text form, in which every release computes the digest of a state (H41). */
+  *comparableParts(): Generator<Uint8Array | DividedPart> {
+    for (const part of this.#parts(dividedTextParts))
+      yield this.#hasDefaultCodec && isBytes(part) ? textFormOf(part) : part;
   }
 
-  *#parts<Part>(allowsBinary: BinaryGate, encode: (value: unknown) => Iterable<Part>): Generator<Part | Uint8Array> {
-    const inForm = (part: Uint8Array): Uint8Array =>
-      this.#hasDefaultCodec && isBinaryForm(part) && !allowsBinary() ? textFormOf(part) : part;
+  *#parts<Part>(encode: (value: unknown) => Iterable<Part>): Generator<Part | Uint8Array> {
     while (this.#detachSteps !== undefined) this.detach();
     if (this.failure !== undefined) throw this.failure;
     try {
       if (this.#copy !== undefined) yield* encode(this.#copy.value);
-      else yield* this.#encoded?.map(inForm) ?? this.maps.encode();
+      else yield* this.#encoded ?? this.maps.encode();
     } catch (cause) {
       throw notFrozen(cause);
     }
@@ -163,21 +160,14 @@ export function checkStateVersion(
 
 /** Creates a state from the parts of its encoded form. Rejects with a `SnapshotError` if that fails. */
 export async function thawState(
-  {
-    codec,
-    state: factory,
-    standbys,
-  }: { readonly codec: Codec; readonly state: StateFactory<AnyState>; readonly standbys?: Standbys },
+  { codec, state: factory }: { readonly codec: Codec; readonly state: StateFactory<AnyState> },
   parts: AsyncIterable<Uint8Array>,
 ): Promise<AnyState> {
   let isComplete = false;
   const sourceErrors: unknown[] = [];
   const all = async function* (): AsyncGenerator<Uint8Array> {
     try {
-      for await (const part of parts) {
-        if (isBinaryForm(part)) noteBinaryUse(standbys);
-        yield part;
-      }
+      yield* parts;
       isComplete = true;
     } catch (error) {
       sourceErrors.push(error);

@@ -1,6 +1,5 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
-import type { Standbys } from '../contracts/format.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
 /**
@@ -13,21 +12,10 @@ export const formatsChannel = 'formats';
 export const formatsMax = 64;
 export const formatNameBytesMax = 64;
 
-/**
- * The format that determines how a storage may lay out its data. A member of 0.10 converts its directory to an earlier layout unless every member
- * declares at least version 8. In version 10, entries, snapshots and the messages of clients may have the binary form of the default codec.
- */
+/** The format of a storage's data. In version 10, entries, snapshots and the messages of clients may have the binary form of the default codec. */
 export const storageFormat = { name: 'paxakos/storage', version: 10 } as const;
 
-/** Records that the storage has, or is about to get, the binary form of the default codec. */
-export function noteBinaryUse(standbys: Standbys | undefined): void {
-  standbys?.noteUse?.(storageFormat.name, storageFormat.version);
-}
-
-/**
- * The format of tickets, in entries and in messages. In version 9, a ticket can name its predecessor. A member of 0.10 writes such tickets only if
- * every member declares this version.
- */
+/** The format of tickets. In version 9, a ticket can name its predecessor. A member of 0.11 reports a peer as too old unless it declares this version. */
 export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
 
 /** The first and the longest delay before a peer is asked for its formats again, in milliseconds. The delay doubles with each question. */

@@ -47,10 +47,8 @@ class LongBytes {
   }
 }
 
-/** Returns true if the binary form may be written. It is called only for a value with a long byte array, because no other value has that form. */
-export type BinaryGate = () => boolean;
-
-export const textOnly: BinaryGate = () => false;
+/** How a long byte array is written: as base64 inside the JSON, or as it is after the JSON. Other values are the same in both forms. */
+export type ValueForm = 'text' | 'binary';
 
 /** The greatest length of an array that is checked for extra properties. The check visits all items in one step, and blocks other work. */
 const checkedItemsMax = 100_000;
@@ -67,20 +65,20 @@ export function encodeJson(value: unknown, path: Path = [], isState = false): Ui
 }
 
 /** Encodes a value that has already passed through `escaped`. */
-export function stringified(plain: unknown, allowsBinary: BinaryGate = textOnly): Uint8Array {
-  const form = serialized(plain, allowsBinary);
-  return typeof form === 'string' ? encodeUtf8(form) : form.joined();
+export function stringified(plain: unknown, form: ValueForm = 'text'): Uint8Array {
+  const output = serialized(plain, form);
+  return typeof output === 'string' ? encodeUtf8(output) : output.joined();
 }
 
 /** Like `stringified`, but returns the text form as a string, and the binary form as views of the value's byte arrays. */
-export function serialized(plain: unknown, allowsBinary: BinaryGate): BinaryBlocks | string {
+export function serialized(plain: unknown, form: ValueForm): BinaryBlocks | string {
   // A getter in the value may call this function again, or throw. So each call uses and removes only its own items of `omitted`.
   const first = omitted.length;
   try {
     const text = JSON.stringify(plain);
     const signed = text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text;
     if (omitted.length === first) return signed;
-    if (allowsBinary()) return new BinaryBlocks([encodeUtf8(signed), ...omitted.slice(first)]);
+    if (form === 'binary') return new BinaryBlocks([encodeUtf8(signed), ...omitted.slice(first)]);
     let next = first;
     return withBase64(signed, () => omitted[next++] as Uint8Array);
   } finally {

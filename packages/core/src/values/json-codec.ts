@@ -37,7 +37,7 @@ setStateCodec(jsonCodec, {
 });
 
 setBinaryCodec(jsonCodec, {
-  encode: writingJson((value) => stringified(escaped(value, []), () => true)),
+  encode: writingJson((value) => stringified(escaped(value, []), 'binary')),
   decode: jsonCodec.decode,
 });
 

@@ -8,7 +8,6 @@ import type { DividedPart } from '../contracts/internal-host.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
 import { BytesMap, viewsOf } from './bytes-map.ts';
 import {
-  type BinaryGate,
   checkKeys,
   decodeJson,
   depthMax,
@@ -17,7 +16,7 @@ import {
   type Path,
   refused,
   stringified,
-  textOnly,
+  type ValueForm,
 } from './encode-json.ts';
 import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
@@ -63,10 +62,10 @@ type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key' | 'bytes'
 const stepDepth = 3;
 
 /** Encodes a value in parts of 32 to 64 KiB. A part is longer only if it contains a single longer string, or a byte array that is not divided. */
-export function* encodeJsonParts(value: unknown, allowsBinary: BinaryGate = textOnly): Generator<Uint8Array> {
+export function* encodeJsonParts(value: unknown, form: ValueForm = 'text'): Generator<Uint8Array> {
   for (const step of stepsOf(value, [])) {
-    if (!('long' in step)) yield isBytes(step) ? step : stringified(step, allowsBinary);
-    else if (allowsBinary()) yield* chunkPartsOf(step.long);
+    if (!('long' in step)) yield isBytes(step) ? step : stringified(step, form);
+    else if (form === 'binary') yield* chunkPartsOf(step.long);
     else yield stringified(['=', escaped(step.long, [])]);
   }
 }

@@ -1,4 +1,4 @@
-// Goal: long byte arrays stay bytes in entries and snapshots, but only if every member and standby reads that form (H41). Method: measures what
+// Goal: long byte arrays stay bytes in entries and snapshots (H41). Method: measures what
 // nodes store, and round trips through the default codec.
 import test from 'ava';
 import { isBinaryForm } from '../../src/bytes/binary-form.ts';
@@ -53,11 +53,11 @@ test('binary form: refuses bytes that are cut or extended, and a placeholder in 
 });
 
 test('H41: an entry in the binary form has version 10, which older releases refuse', (t) => {
-  const versionOf = (length: number, isOpen: boolean): number | undefined => {
+  const versionOf = (length: number): number | undefined => {
     const entry = { id: 'a', type: 'put', bytes: bytesOf(length) };
-    return new EntryCodec(jsonCodec, 10_000, () => isOpen).encode(entry).bytes[0];
+    return new EntryCodec(jsonCodec, 10_000).encode(entry).bytes[0];
   };
-  t.deepEqual([versionOf(512, true), versionOf(512, false), versionOf(511, true)], [10, 1, 1]);
+  t.deepEqual([versionOf(512), versionOf(511)], [10, 1]);
 });
 
 test('snapshots: a long byte array is copied in steps, and encoded in short parts', async (t) => {
@@ -67,14 +67,14 @@ test('snapshots: a long byte array is copied in steps, and encoded in short part
   while (!copy.advance(16_384));
   t.true(image.equals(copy.value as Buffer) && Buffer.isBuffer(copy.value) && copy.value !== image);
 
-  const parts = [...frozenOf({ image }).parts(() => true)];
+  const parts = [...frozenOf({ image }).parts()];
   t.true(parts.every(({ length }) => length <= 65_536));
   t.true(Buffer.concat(parts).length < image.length * 1.001);
   t.true(image.equals(((await jsonCodec.decodeParts(streamOf(parts))) as { image: Uint8Array }).image));
 });
 
 test('snapshots: a byte array with a missing or a repeated chunk is refused', async (t) => {
-  const parts = [...encodeJsonParts(bytesOf(200_000), () => true)];
+  const parts = [...encodeJsonParts(bytesOf(200_000), 'binary')];
   t.deepEqual(await jsonCodec.decodeParts(streamOf(parts)), bytesOf(200_000));
   for (const damaged of [parts.toSpliced(1, 1), parts.toSpliced(1, 0, parts[1] as Uint8Array)])
     await t.throwsAsync(jsonCodec.decodeParts(streamOf(damaged)), isInvalid);
@@ -94,7 +94,6 @@ test('H41: the parts that members compare are those of the text form', (t) => {
     });
     const texts = (parts: Iterable<Uint8Array>): string[] => Array.from(parts, (part) => Buffer.from(part).toString());
     t.deepEqual(joined, texts(jsonCodec.encodeParts(value)));
-    t.deepEqual(joined, texts(frozenOf(value).parts(() => false)));
   }
 });
 
@@ -113,21 +112,15 @@ const ownCodec: Codec = {
     return jsonCodec.decode(bytes);
   },
 };
-const oldStandby = {
-  name: 'old',
-  reads: (format: string) => (format.endsWith('storage') ? 8 : 9),
-  handles: () => true,
+
+const members: Record<string, StartOptions> = {
+  'runs this release': {},
+  'has formatVersionMax 10': { formatVersionMax: 10 },
+  'has a codec of its own': { codec: ownCodec },
 };
 
-const members: Record<string, readonly [StartOptions, boolean]> = {
-  'runs this release': [{}, true],
-  'has formatVersionMax 9': [{ formatVersionMax: 9 }, false],
-  'has a standby of 0.10': [{ standbys: { all: [oldStandby], onChange: () => () => {} } }, false],
-  'has a codec of its own': [{ codec: ownCodec }, true],
-};
-
-for (const [condition, [options, isBinary]] of Object.entries(members))
-  test(`H41: entries and snapshots have ${isBinary ? 'raw bytes' : 'base64'} if a peer ${condition}`, async (t) => {
+for (const [condition, options] of Object.entries(members))
+  test(`H41: entries and snapshots have raw bytes if a peer ${condition}`, async (t) => {
     const cluster = new TestCluster({ disks: true });
     const bytes = bytesOf(300_000);
     const { state } = cluster.optionsOf('a');
@@ -149,10 +142,10 @@ for (const [condition, [options, isBinary]] of Object.entries(members))
       for await (const chunk of await cluster.node('a').takeSnapshot()) chunks.push(chunk);
     };
     await cluster.clock.run(read());
-    t.is(isRaw(Buffer.concat(chunks)), isBinary);
+    t.true(isRaw(Buffer.concat(chunks)));
     const logged: Uint8Array[] = [];
     for await (const record of cluster.disks.get('b')?.storage().read({ from: 1, to: 99 }) ?? []) logged.push(record);
-    t.is(logged.some(isRaw), isBinary);
+    t.true(logged.some(isRaw));
     t.false(seen.some(isBinaryForm));
     await cluster.stopAll();
   });

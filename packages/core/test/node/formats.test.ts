@@ -9,6 +9,7 @@ import {
   type Message,
   overTransport,
 } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { SessionTable } from '../../src/node/apply/session-table.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 
@@ -26,6 +27,21 @@ class FormatCluster extends TestCluster {
       },
     });
     return { build: (builder) => builder.with(notes) };
+  }
+
+  readonly gates = new Map<string, () => boolean>();
+
+  /** The options of a node whose state reads a format up to `version`. */
+  storing(id: string, version: number): StartOptions {
+    const gate = defineInternalDecoration()({
+      name: 'gate',
+      install: ({ allowsNextFormat }) => {
+        this.gates.set(id, allowsNextFormat);
+        return {};
+      },
+    });
+    const state = { ...this.optionsOf(id).state, formats: { ledger: version } };
+    return { state, build: (builder) => builder.with(gate) };
   }
 
   withoutExchange(id: string): StartOptions {
@@ -70,15 +86,37 @@ test('formats: a node writes a version only once every member reads it, and stop
   await cluster.stopAll();
 });
 
+const standbysReading = (version: number): StartOptions => ({
+  standbys: { all: [{ name: 'process 1', reads: () => version, handles: () => true }], onChange: () => () => {} },
+});
+
+const holdsBack: Record<string, (cluster: FormatCluster) => StartOptions> = {
+  'runs the previous release': (cluster) => cluster.storing('c', 10),
+  'has formatVersionMax: 10': (cluster) => ({ ...cluster.storing('c', 11), formatVersionMax: 10 }),
+  'has a standby of the previous release': (cluster) => ({ ...cluster.storing('c', 11), ...standbysReading(10) }),
+};
+
+for (const [condition, optionsOf] of Object.entries(holdsBack))
+  test(`H41: the gate of the next format is closed while a member ${condition}, also if it is down`, async (t) => {
+    const cluster = new FormatCluster({ disks: true });
+    const isOpen = (): boolean[] => ['a', 'b'].map((id) => cluster.gates.get(id)?.() as boolean);
+    await cluster.found((id) => (id === 'c' ? optionsOf(cluster) : cluster.storing(id, 11)));
+    t.deepEqual(isOpen(), [false, false]);
+    cluster.kill('c');
+    await cluster.restart('a', cluster.storing('a', 11));
+    await cluster.clock.pass(5_000);
+    t.deepEqual(isOpen(), [false, false]);
+    await cluster.start('c', cluster.storing('c', 11));
+    await cluster.clock.pass(5_000);
+    t.deepEqual(isOpen(), [true, true]);
+    await cluster.stopAll();
+  });
+
 const healthOf = async (cluster: TestCluster, id: string) => await cluster.clock.run(cluster.node(id).health());
 
 test('formats: members below the floor cause one problem, which names the way to upgrade, until they are upgraded', async (t) => {
   const cluster = new FormatCluster({ disks: true, ids: ['a', 'b', 'c', 'd'] });
-  const old = { name: 'process 1', reads: () => 8, handles: () => true };
-  const belowFloor: Record<string, StartOptions> = {
-    b: { standbys: { all: [old], onChange: () => () => {} } },
-    c: cluster.withoutExchange('c'),
-  };
+  const belowFloor: Record<string, StartOptions> = { b: standbysReading(8), c: cluster.withoutExchange('c') };
   await cluster.found((id) => belowFloor[id] ?? {});
   for (let checks = 0; checks < 10; checks += 1) {
     await healthOf(cluster, 'a');
@@ -87,11 +125,21 @@ test('formats: members below the floor cause one problem, which names the way to
   const { details, isHealthy } = await healthOf(cluster, 'a');
   t.like(details, [{ code: 'memberTooOld' }]);
   t.is(details.length, 1);
-  t.regex(`${details[0]?.message}: ${details[0]?.remedy}`, /read by b, c, .*upgrade every process to 0\.10\.2 first/);
+  t.regex(`${details[0]?.message}: ${details[0]?.remedy}`, /read by b, c, .*upgrade every process to 0\.11 first/);
   t.true(isHealthy);
   for (const id of ['b', 'c']) await cluster.restart(id);
   await cluster.clock.pass(1_000);
   t.deepEqual((await healthOf(cluster, 'a')).problems, []);
+  await cluster.stopAll();
+});
+
+test('formats: a member that is down does not count as too old, whatever this node has stored about it', async (t) => {
+  const cluster = new FormatCluster({ disks: true });
+  await cluster.found((id) => ({ ...cluster.storing(id, 10), ...(id === 'c' && standbysReading(8)) }));
+  cluster.kill('c');
+  await cluster.restart('a', cluster.storing('a', 10));
+  await cluster.clock.pass(5_000);
+  t.false((await healthOf(cluster, 'a')).details.some(({ code }) => code === 'memberTooOld'));
   await cluster.stopAll();
 });
 
@@ -109,11 +157,11 @@ test('formats: a member that cannot hear this node does not count as too old', a
   await cluster.stopAll();
 });
 
-test('formatVersionMax: a value below 9 is invalid', (t) => {
+test('formatVersionMax: a value below 10 is invalid', (t) => {
   const options = new FormatCluster().optionsOf('a');
-  const message = /formatVersionMax is 8: pass an integer, 9 or more/;
-  t.throws(() => createNode({ ...options, formatVersionMax: 8 }), { code: 'PAXAKOS_INVALID', message });
-  t.notThrows(() => createNode({ ...options, formatVersionMax: 9 }));
+  const message = /formatVersionMax is 9: pass an integer, 10 or more/;
+  t.throws(() => createNode({ ...options, formatVersionMax: 9 }), { code: 'PAXAKOS_INVALID', message });
+  t.notThrows(() => createNode({ ...options, formatVersionMax: 10 }));
 });
 
 test('formats: a member that has been down since this node started counts as reading version 1', async (t) => {
@@ -140,12 +188,12 @@ test('formats: the exchange survives lost messages', async (t) => {
 
 test('formatVersionMax: one node keeps the whole cluster at an old version, and still reads the new one', async (t) => {
   const cluster = new FormatCluster();
-  await cluster.found((id) => ({ ...cluster.reading(id, 10), ...(id === 'b' && { formatVersionMax: 9 }) }));
+  await cluster.found((id) => ({ ...cluster.reading(id, 11), ...(id === 'b' && { formatVersionMax: 10 }) }));
   t.deepEqual(
     [...cluster.formats.values()].map(({ readByAll }) => readByAll),
-    [9, 9, 9],
+    [10, 10, 10],
   );
-  t.true(cluster.formats.get('b')?.accepts('a', 10));
+  t.true(cluster.formats.get('b')?.accepts('a', 11));
   await cluster.stopAll();
 });
 

@@ -1,4 +1,4 @@
-import type { ConnectOptions, ManagedClient } from '@paxakos/client';
+import type { Client, ConnectOptions } from '@paxakos/client';
 import type { QueryCalls, RecipeApis } from '@paxakos/coordination';
 import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
@@ -53,7 +53,7 @@ export interface ClientOptions<Values = object, Inputs = object, Jobs = unknown>
  * A client that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps,
  * and `Jobs` additional kinds of jobs.
  */
-export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object, Jobs = unknown> = ManagedClient<
+export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object, Jobs = unknown> = Client<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['entry'],
   TypesOf<M>['mapInputs'] & Inputs,
@@ -92,14 +92,14 @@ export async function connect<
   Jobs = unknown,
 >(
   options: ClientOptions<Values, Inputs, Jobs> & { readonly decorations?: D },
-): Promise<ManagedClient<Values, E, Inputs, NoInfer<Jobs>> & QueryCalls & RecipeApis<D>>;
+): Promise<Client<Values, E, Inputs, NoInfer<Jobs>> & QueryCalls & RecipeApis<D>>;
 /** Connects a client. This overload applies if the compiler cannot infer the types of the recipes. */
 export async function connect<
   Values extends object = object,
   E extends AnyLogEntry = AnyLogEntry,
   Inputs = object,
   Jobs = unknown,
->(options: ClientOptions<Values, Inputs, Jobs>): Promise<ManagedClient<Values, E, Inputs, NoInfer<Jobs>>>;
+>(options: ClientOptions<Values, Inputs, Jobs>): Promise<Client<Values, E, Inputs, NoInfer<Jobs>>>;
 export async function connect(options: ClientOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
@@ -115,7 +115,7 @@ export async function connect(options: ClientOptions): Promise<object> {
   if (onEvent !== undefined && typeof onEvent !== 'function')
     throw new InvalidError('onEvent', onEvent, 'pass a function');
   let log: ProblemLog | undefined;
-  const start = async (): Promise<ManagedClient> => {
+  const start = async (): Promise<Client> => {
     const client = await import('@paxakos/client');
     const traced = await loadTracing(tracing);
     const definition = member === undefined ? undefined : (await loadMember(member)).definition;

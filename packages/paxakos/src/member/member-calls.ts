@@ -1,4 +1,4 @@
-import type { ManagedClient } from '@paxakos/client';
+import type { Client } from '@paxakos/client';
 import type { QueryCalls } from '@paxakos/coordination';
 import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { isPaxakosError } from '@paxakos/core';
@@ -9,7 +9,7 @@ import { versionsOf } from './member-versions.ts';
 
 const name = 'paxakos/member';
 
-type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
+type MemberCalls = QueryCalls & Pick<Client, 'append'>;
 
 /**
  * Makes a client retry during a rolling reload. If the member does not know a query or an entry type that the client's own definition
@@ -17,7 +17,7 @@ type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
  */
 export async function memberCalls(
   definition: DefinedMember,
-): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<ManagedClient, 'append'>): void }> {
+): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<Client, 'append'>): void }> {
   const { describedAppends, guardAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination/internal');
   const types = entryTypesOf(definition.state) ?? [];
   const versions = versionsOf(definition);

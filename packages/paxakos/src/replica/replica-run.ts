@@ -1,4 +1,4 @@
-import type { ClientEvent, ClientProblem, ManagedClient } from '@paxakos/client';
+import type { Client, ClientEvent, ClientProblem } from '@paxakos/client';
 import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
@@ -66,7 +66,7 @@ export class ReplicaRun implements Candidate {
   }
 
   /** Resolves to the client once the member serves it. Leaves nothing open if that fails. */
-  async start(signals: readonly (AbortSignal | undefined)[]): Promise<ManagedClient> {
+  async start(signals: readonly (AbortSignal | undefined)[]): Promise<Client> {
     const { signal } = this.#ending;
     const unwatches = signals.map((given) => {
       const abort = (): void => this.#ending.abort(new AbortedError('none', given?.reason, undefined, 'a member'));
@@ -175,7 +175,7 @@ export class ReplicaRun implements Candidate {
     this.log.always('warn', line, { code: 'freeOnDeath' });
   }
 
-  async #connect(socket: MemberAddress, { id, cluster }: Notice): Promise<ManagedClient> {
+  async #connect(socket: MemberAddress, { id, cluster }: Notice): Promise<Client> {
     const { watch } = this;
     const { client } = this.#parts;
     const localMember = {

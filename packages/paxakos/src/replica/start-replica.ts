@@ -1,5 +1,5 @@
 import { getEnvironmentData } from 'node:worker_threads';
-import type { ClientHealth, ManagedClient } from '@paxakos/client';
+import type { Client, ClientHealth } from '@paxakos/client';
 import type { QueryCalls, RecipeApis } from '@paxakos/coordination';
 import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
@@ -24,7 +24,7 @@ export interface ReplicaHealth extends ClientHealth {
 
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
 export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry, Jobs = unknown>
-  extends ManagedClient<Values, E, Inputs, Jobs> {
+  extends Client<Values, E, Inputs, Jobs> {
   /** True while this process hosts the member of its machine. This is not a leader election: each machine has its own host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
@@ -37,7 +37,7 @@ export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry
    * const { isHealthy, problems } = await replica.health();
    * ```
    */
-  health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
+  health(options?: Parameters<Client['health']>[0]): Promise<ReplicaHealth>;
 }
 
 /**
@@ -118,7 +118,7 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
   });
 }
 
-function replicaOf(client: ManagedClient, run: ReplicaRun): Replica {
+function replicaOf(client: Client, run: ReplicaRun): Replica {
   const { watch } = run;
   const [stopClient, healthOfClient] = [client.stop.bind(client), client.health.bind(client)];
   let stopped: Promise<void> | undefined;

@@ -1,6 +1,6 @@
 // Goal: the log uses only what each possible host of a machine reads, and a process that could not host knows it at its start. Method: real
 // directories and threads, and real processes where one is paused or killed.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeStatus } from '@paxakos/admin';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -107,16 +107,10 @@ test('H106: the first keepTtl works although a member has been down since before
   await t.notThrowsAsync(a.maps.m.set('key', 2, { keepTtl: true }));
 });
 
-test('H106: the census and the id of a replica have the marks that a process of release 0.10 needs', async (t) => {
-  const storage = dataFolder(t);
-  t.regex((await start(t, storage)).id, /^replica-\d+-ca7d00[0-9a-f]{10}$/);
-  const census = JSON.parse(readFileSync(join(storage, 'replicas/census.note'), 'utf8'));
-  t.deepEqual(census, { unfit: {}, cardless: { pids: [] } });
-});
-
 test.serial('H126: a census misses neither a process nor a change of its card for a lack of descriptors', async (t) => {
   const directory = dataFolder(t);
   let role = 'reserve';
+  const equipment = { parts: [], hasMember: false, hasSchemas: false };
   const content = () => ({
     pid: 1,
     hostname: 'h',
@@ -125,9 +119,10 @@ test.serial('H126: a census misses neither a process nor a change of its card fo
     versions: [1],
     formats: {},
     hasOwnState: false,
+    equipment,
   });
   const card = new OwnCard(directory, content, () => {});
-  const census = new Census(directory, { parts: [], hasMember: false, hasSchemas: false });
+  const census = new Census(directory, equipment);
   const { readText, writeFile } = files;
   const restore = (): unknown => Object.assign(files, { readText, writeFile });
   t.teardown(() => [restore(), census.end(), card.close()].at(-1) as Promise<void>);

@@ -1,9 +1,9 @@
 // This file is only compiled. It checks that a member definition types each entrance.
 import { defineRecipe } from '@paxakos/coordination';
 import {
+  type Client,
   connect,
   defineMember,
-  type ManagedClient,
   type MemberOption,
   type Replica,
   startNode,
@@ -71,7 +71,7 @@ export async function untyped(): Promise<void> {
   await replica.query('balance', 'ada');
   for await (const balance of replica.watch('balance', 'ada')) show(balance);
   await replica.maps.flags.set('on', true);
-  void ([replica, replica] satisfies [Replica, ManagedClient]);
+  void ([replica, replica] satisfies [Replica, Client]);
 }
 
 export async function parts(): Promise<void> {

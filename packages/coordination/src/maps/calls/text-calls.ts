@@ -5,11 +5,10 @@ import type { MapCall } from '../../state/entries/map-entry.ts';
 import { withTextValue } from '../../state/entries/value-forms.ts';
 import { excessiveChanges } from './outcome-errors.ts';
 
-const remedy =
-  'a value can be up to 1 MiB. Bytes count a third more while a member runs 0.10, or has formatVersionMax: 9';
+const remedy = 'a value can be up to 1 MiB. Bytes count a third more for a member of 0.11 with formatVersionMax: 9';
 
 /**
- * Resolves to the calls for a cluster that is not known to store binary values. If their longer text form exceeds a limit, it rejects with an
+ * Resolves to the calls for a member of 0.11 that refuses binary values. If their longer text form exceeds a limit, it rejects with an
  * `InvalidError`, unless `awaitBinary` finds that the cluster stores such values after all. A member that has just started does not know that yet.
  */
 export async function storableCalls(

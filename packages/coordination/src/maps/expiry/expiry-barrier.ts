@@ -162,7 +162,7 @@ export class ExpiryBarrier {
     if (table?.lifetimes.size === 0 && !batch.some(mayMeetExpiry)) return undefined;
     const calls = batch.filter((call): call is MapCall => call !== 'refused' && !isOfJobs(call));
     if (calls.length === 0) return undefined;
-    // A member that has been out of touch may lack an expired key, and may not know the formats of its peers.
+    // A member that has been out of touch may lack an expired key.
     const isUnsure = !this.#expirer.isInTouch && calls.some(mayMeetExpiry);
     const isBehind = isUnsure || (table !== undefined && !this.#admits(table));
     if (isBehind) return this.catchUp(signal).then(() => this.#awaitTime(calls, signal));

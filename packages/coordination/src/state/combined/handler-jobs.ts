@@ -23,7 +23,7 @@ export interface HandlerContext<Change = unknown> extends ApplyContext<Change>, 
  */
 export const invalidKind = 'paxakos/invalid';
 
-/** The limit of a job's data below format 10. Stored entries must keep their effect, and a member of 0.10 must store the same jobs. */
+/** The limit of a job's data below format 10. Stored entries must keep their effect. */
 const narrowDataBytesMax = 16 * 1024;
 
 type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];

@@ -86,9 +86,7 @@ export const jobsVersion = 6;
 export const runsVersion = 8;
 /** Version 9 adds `KindPause` and the groups of jobs, and lets a `RunStart` come with conditions and operations. */
 export const kindsVersion = 9;
-/** The version that all supported releases read. Lower ones occur only in stored data, and in the batches of clients of 0.10. */
-export const floorVersion = 9;
-/** Version 10 adds the cluster's time to batches and ticks, the cursor of a `PrefixDeletion`, and binary values. Only members that all read it write it. */
+/** Version 10 adds the cluster's time to batches and ticks, the cursor of a `PrefixDeletion`, and binary values. */
 export const datesVersion = 10;
 /** Version 10 also has wider limits: more keys by default, and more data in the job of a handler. */
 export const wideLimitsVersion = 10;
@@ -148,7 +146,7 @@ export interface DeletionCursor {
   readonly reverse: boolean;
 }
 
-/** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. Only 0.10 and older set `upTo`. */
+/** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. Only stored entries set `upTo`. */
 export interface PrefixDeletion {
   readonly kind: 'prefix';
   readonly map: string;

@@ -1,4 +1,4 @@
-// From format 10 on, a value of a map may be in the binary form of the default codec. A process of 0.10 reads only the text form, which is JSON.
+// From format 10 on, a value of a map may be in the binary form of the default codec. A process of 0.11 uses the text form, which is JSON, until it knows its peers' formats.
 import { isBinaryForm, textFormOf } from '@paxakos/core/internal';
 import type { MapCall, MapOperation } from './map-entry.ts';
 

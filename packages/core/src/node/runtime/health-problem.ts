@@ -20,7 +20,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
   memberStranded: catchUpRemedy,
   memberJoining: 'stop no other member until each new one votes',
   memberTooOld:
-    'upgrade every process to 0.10.2 first, without formatVersionMax, and then to this release; or stop all processes, and start them with this release',
+    'upgrade every process to 0.11 first, and then to this release; or stop all processes, and start them with this release',
   gapOpen: 'append further entries, or add the autofill decoration',
   handlerThrew: faultRemedy,
   outdated: 'until then, the node applies nothing, but keeps its vote if it has one',

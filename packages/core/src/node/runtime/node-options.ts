@@ -290,7 +290,7 @@ const rules: { readonly [Name in keyof Given]-?: Rule } = {
     fits: (value) => isObject(value) && Object.values(value as object).every(isVersion),
   },
   formatVersionMax: {
-    remedy: `pass an integer, ${formatFloor} or more, or leave it out; ${formatFloor} keeps the way back to 0.10`,
+    remedy: `pass an integer, ${formatFloor} or more, or leave it out; ${formatFloor} keeps the way back to 0.11`,
     fits: (value) => isVersion(value) && (value as number) >= formatFloor,
   },
   standbys: {

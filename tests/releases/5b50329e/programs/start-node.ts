@@ -17,7 +17,7 @@ const start = (id: string) =>
     members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
     state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
     transport: process.env['PAXAKOS_BUS'] ?? 'memory:features',
-    // storage: `data/${id}`,
+    storage: false, // forgets everything at the end; in production, pass a directory such as `data/${id}`
     features: {
       ensureLeadership: { intervalMs: 300 }, // replaces a dead leader sooner; default 500
       verify: { digest: (sum) => `${sum.value}` },

@@ -8,7 +8,7 @@ const pages = ['/docs/maps', '/blog/hello', '/docs/locks', '/docs/clients'];
 await Promise.all([...pages, ...pages, ...pages].map((page) => visits.increment(page)));
 
 // Reads the keys with a prefix in order, two at a time.
-for (let after = ''; ; ) {
+for (let after = ''; ;) {
   const items = await visits.entries({ prefix: '/docs/', after, limit: 2 });
   console.log(items.map(({ key, value }) => `${key}: ${String(value)}`).join(', '));
   if (items.length < 2) break;

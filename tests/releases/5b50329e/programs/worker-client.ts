@@ -4,7 +4,7 @@ import { connect } from 'paxakos';
 // A worker needs no id and no storage.
 const client = await connect({
   members: ['a', 'b', 'c'],
-  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
+  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203?keyFile=bus.key',
   maps: { progress: true },
   stopOnSignals: true,
 });

@@ -4,7 +4,7 @@ const [id = 'a'] = process.argv.slice(2);
 const replica = await startReplica({
   id,
   members: ['a', 'b', 'c'],
-  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
+  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203?keyFile=bus.key',
   storage: `machine-data/${id}`,
   schedules: true,
   stopOnSignals: true,

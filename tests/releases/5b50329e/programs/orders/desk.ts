@@ -14,7 +14,7 @@ export async function serveOrders(order: ValueSchema<object>, create: (name: str
 
   /** Stores the defaults that reads add. It loses no change that happens meanwhile, and you can repeat it. */
   async function backfill() {
-    for (let page = await maps.orders.entries({ limit: 100 }); page.length > 0; ) {
+    for (let page = await maps.orders.entries({ limit: 100 }); page.length > 0;) {
       await Promise.all(page.map(({ key }) => change(key, {})));
       page = await maps.orders.entries({ after: page.at(-1)?.key, limit: 100 });
     }

@@ -11,7 +11,8 @@ const node = await startNode({
   logger: app.log,
   locks: true,
   maps: { settings: z.json() },
-  // Fastify ends the open requests first, so none of them loses its lock.
+  // Fastify ends the open requests first, so none of them loses its lock. `close` also runs the `onClose` hooks, so a service
+  // with jobs ends its workers before that call.
   stopOnSignals: { drain: () => app.close() },
 });
 

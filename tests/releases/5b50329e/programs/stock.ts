@@ -7,8 +7,7 @@ import { tcpTransport } from '@paxakos/transport-tcp';
 
 // The entries of the log. Each entry has a type, fields, and an outcome that the appender receives.
 type Op =
-  | LogEntry<'put', { item: string; count: number }, number>
-  | LogEntry<'take', { item: string; count: number }, boolean>;
+  LogEntry<'put', { item: string; count: number }, number> | LogEntry<'take', { item: string; count: number }, boolean>;
 
 // The state is the same on every node, because every node applies the same entries in the same order.
 class Stock implements State<Op, Record<string, number>> {

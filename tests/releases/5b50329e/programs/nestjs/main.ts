@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { clusterOptions } from '../launch/cluster-options.ts';
-import { PaxakosModule } from './paxakos-module.ts';
+import { PaxakosModule, shutDownOnSignals } from './paxakos-module.ts';
 import { ReportController, ReportJob } from './reports.ts';
 
 @Module({
@@ -14,7 +14,6 @@ import { ReportController, ReportJob } from './reports.ts';
 class AppModule {}
 
 const app = await NestFactory.create(AppModule, new FastifyAdapter(), { logger: ['error', 'warn'] });
-// Nest handles the signals, so the node needs no `stopOnSignals`.
-app.enableShutdownHooks();
+shutDownOnSignals(app);
 await app.listen(Number(process.env['PORT'] ?? 3001), '127.0.0.1');
 console.log(`listens at ${await app.getUrl()}`);

@@ -5,7 +5,7 @@ const start = (id: string) =>
     id,
     members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
     transport: process.env['PAXAKOS_BUS'] ?? 'memory:ready-made',
-    // storage: `data/${id}`,
+    storage: false, // forgets everything at the end; in production, pass a directory such as `data/${id}`
     locks: true,
     maps: { config: true },
   });
