@@ -8,6 +8,7 @@ export { jobsBeside } from './maps/plugin-map.ts';
 export { checkJobs, JobSchemas } from './maps/schemas/job-schemas.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
 export { RecordSender } from './recipe/record-sender.ts';
+export { checkWork } from './shared/check-work.ts';
 export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { freshReads } from './shared/fresh-reads.ts';
 export { type WarnOnce, warnOnce } from './shared/warn-once.ts';

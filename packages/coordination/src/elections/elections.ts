@@ -6,6 +6,7 @@ import {
   checkedSignal,
   checkNoDate,
   checkReentrant,
+  checkWork,
   defineRecipe,
   disabledWatch,
   isEnclosed,
@@ -152,7 +153,7 @@ class LockElections implements Elections {
     const signal = checkedSignal('run', options, ['value', 'graceMs', 'reentrant', 'holdMsMax', 'durationMs', 'label']);
     const { signal: _, graceMs = jobGraceMs, reentrant = false, ...others } = options;
     checkReentrant('run', reentrant);
-    if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that receives the term');
+    checkWork('run', job, 'term');
     const { locks, stopping } = this.#parts;
     const lock = lockOf(name);
     const how = { ...others, graceMs, reentrant, ...(signal && { signal, endSignal: signal }) };

@@ -3,6 +3,7 @@ import type { LeaserApi, TakeLeaseOptions } from '@paxakos/leaser';
 import { checkedLeaseNames, type LeaseCaller } from '@paxakos/leaser/internal';
 import type { ClusterLink } from '@paxakos/link';
 import { Probe } from '@paxakos/link/internal';
+import { checkWork } from '../shared/check-work.ts';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
 import { isReserved } from '../state/entries/reserved-names.ts';
 import { checkNoDate } from '../state/jobs/date-doubts.ts';
@@ -43,7 +44,7 @@ export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
     fn: (lock: Lock) => Result | Promise<Result>,
     options?: TakeLockOptions,
   ): Promise<Result> {
-    if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that receives the lock');
+    checkWork('using', fn, 'lock');
     const given = leaseOptions('using', options ?? {});
     const checked = given.graceMs === undefined ? { ...given, graceMs: jobGraceMs } : given;
     const lock = await this.#take('using', name, checked, options?.reentrant);

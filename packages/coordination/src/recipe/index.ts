@@ -3,6 +3,7 @@ export { checkedSignal, checkReentrant, jobGraceMs, type SignalOptions } from '.
 export { groupLocksAfter } from '../locks/lock-page.ts';
 export { watchHolder } from '../locks/lock-reads.ts';
 export type { Lock, LockHolder, Locks } from '../locks/locks-api.ts';
+export { checkWork } from '../shared/check-work.ts';
 export { disabledWatch } from '../shared/disabled-watch.ts';
 export { isEnclosed } from '../shared/enclosing-locks.ts';
 export { endOfCall } from '../shared/end-of-call.ts';

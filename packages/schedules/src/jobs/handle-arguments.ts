@@ -1,6 +1,6 @@
 import type { ValueSchema } from '@paxakos/coordination';
 import { checkedSignal } from '@paxakos/coordination/internal';
-import { jobPrefixOf } from '@paxakos/coordination/internal/jobs';
+import { checkWork, jobPrefixOf } from '@paxakos/coordination/internal/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { issuesText, validateWith } from '@paxakos/schemas/internal';
@@ -21,8 +21,7 @@ export const concurrencyMax = 1_000;
 /** Throws an `InvalidError` if an argument of `handle` is invalid. */
 export function checkedHandling(kind: string, handler: Handling['handler'], options: HandleOptions): Handling {
   jobPrefixOf('handle', kind);
-  if (typeof handler !== 'function')
-    throw new InvalidError('handle: the handler', handler, 'pass a function that receives the run');
+  checkWork('handle: the handler', handler, 'run');
   checkedSignal('handle', options, [...policyNames, 'concurrency', 'schema', 'replaced']);
   const { concurrency = 16, schema, replaced = 'abort' } = options;
   if (replaced !== 'abort' && replaced !== 'finish')

@@ -1,5 +1,5 @@
 import { checkedSignal } from '@paxakos/coordination/internal';
-import { checkNoDate, type EnclosingRun } from '@paxakos/coordination/internal/jobs';
+import { checkNoDate, checkWork, type EnclosingRun } from '@paxakos/coordination/internal/jobs';
 import { InvalidError, type Random } from '@paxakos/core/contracts';
 import { longMsMax } from '@paxakos/core/internal';
 import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';
@@ -64,7 +64,7 @@ export function checkedSchedule(
   checkName('run', name);
   checkedSignal('run', options, optionNames);
   const timetable = timetableOf(expression, options.timeZone);
-  if (typeof job !== 'function') throw new InvalidError('run: the job', job, 'pass a function that receives the run');
+  checkWork('run: the job', job, 'run');
   const { missedMax = 100, lateMs = 2_000 } = options;
   checkNoDate('run.lateMs', lateMs);
   const { choice, needs } = checksOf('run', options);
