@@ -78,7 +78,7 @@ function clientFeatures(
   options: { readonly locks: LocksOptions; readonly maps: object; readonly local?: LocalMember | undefined },
   recipes: readonly ClientRecipe[],
 ): ClientFeatures<object> {
-  const { locks, close } = clientLocks(link, options.locks, options.local?.lifeMark);
+  const { locks, close } = clientLocks(link, options.locks, options.local);
   const currentFeed = options.local?.currentFeed;
   const store = new RemoteMapStore(link, currentFeed && new ReadCache(link, currentFeed));
   const maps = mapsOver(store, checkedSchemas(options.maps), link.codec);

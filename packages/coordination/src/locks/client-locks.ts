@@ -2,6 +2,7 @@ import type { AnyLogEntry, Commit } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser/internal';
 import type { ClusterLink } from '@paxakos/link';
+import type { LocalMember } from '@paxakos/link/internal';
 import { ClusterLocks } from './cluster-locks.ts';
 import { defaultLabel } from './default-label.ts';
 import { checkFreeOnDeath, type LocksOptions } from './locks.ts';
@@ -10,14 +11,17 @@ import type { Locks } from './locks-api.ts';
 export function clientLocks(
   link: ClusterLink,
   options: LocksOptions,
-  lifeMark?: string,
+  local?: LocalMember,
 ): { readonly locks: Locks; close(this: void): Promise<void> } {
   checkNames('locks', options, ['durationMs', 'label', 'freeOnDeath']);
   checkFreeOnDeath(options);
   const { durationMs, label = defaultLabel() } = options;
-  const leaser = new RemoteLeaser(remoteTable(link), link.random, durationMs, label, lifeMark);
+  const leaser = new RemoteLeaser(remoteTable(link), link.random, durationMs, label, local?.lifeMark);
   link.onLoss?.((error) => leaser.abandon(error));
-  return { locks: new ClusterLocks({ leaser, link }, link.createAppender()), close: () => leaser.close() };
+  const close = async (): Promise<void> => {
+    if (!(await leaser.close())) local?.onLocksLeft?.();
+  };
+  return { locks: new ClusterLocks({ leaser, link }, link.createAppender()), close };
 }
 
 function remoteTable(link: ClusterLink): RemoteTable {

@@ -32,6 +32,8 @@ export interface InvalidationFeed {
 export interface LocalMember {
   /** A name for this process, by which the member on its machine can prove that the process has ended. */
   readonly lifeMark?: string | undefined;
+  /** Called if a stop leaves locks behind, which only that proof can free before they expire. */
+  readonly onLocksLeft?: () => void;
   /** Returns the open feed, if there is one. Without this function, the client caches no keys. */
   readonly currentFeed?: (() => InvalidationFeed | undefined) | undefined;
   /** Takes the problem that the client has found, and returns the problem to report, which may be more precise. */

@@ -180,6 +180,10 @@ export class ReplicaRun implements Candidate {
     const { client } = this.#parts;
     const localMember = {
       lifeMark: this.#life?.name,
+      // `close` then leaves the socket open, so that the exit of this process frees those locks. The host deletes the file.
+      onLocksLeft: (): void => {
+        this.#life = undefined;
+      },
       currentFeed: this.#feeds?.current,
       explain: this.#explain.bind(this),
       onFailure: (fail: (error: Error) => void): void => {

@@ -1,6 +1,7 @@
 // Goal: with `freeOnDeath`, the locks of a process end with its death, and never earlier. Method: real processes and signals. No lock
 // expires during a test, and a death that has freed its lock shows that the host has also looked at the earlier events.
 import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
 import { connect, startNode, startReplica } from '../../src/index.ts';
@@ -38,6 +39,32 @@ test.serial('H26 freeOnDeath: a death frees the locks and runs of its process, a
   await restarted.call('take', 'host');
   t.true(await restarted.call('isHeld', 'paused'));
 });
+
+test.serial(
+  'H26 freeOnDeath: the locks that a stop leaves behind are freed at the exit, and not earlier',
+  async (t) => {
+    const storage = dataFolder(t);
+    const host = await SteeredReplica.start(t, { storage, locks });
+    const [heir, stopped, tidy] = await Promise.all([
+      SteeredReplica.start(t, { storage }),
+      SteeredReplica.start(t, { storage, locks, canHost: false }),
+      SteeredReplica.start(t, { storage, locks, canHost: false }),
+    ]);
+    const lifeSockets = (): number =>
+      readdirSync(storage, { recursive: true }).filter((name) => /life-/.test(`${name}`)).length;
+    await tidy.call('stop');
+    t.is(lifeSockets(), 2);
+
+    await stopped.call('take', 'stopped');
+    await stopped.call('stop');
+    const token = await host.call('take', 'host');
+    await host.end('SIGTERM');
+    t.true((await heir.call('take', 'host')) > token);
+    t.true(await heir.call('isHeld', 'stopped'));
+    await stopped.end('SIGTERM');
+    await heir.call('take', 'stopped');
+  },
+);
 
 test('freeOnDeath: a node accepts the option, a client refuses it, and only booleans are valid', async (t) => {
   const cluster = { members: ['a'], transport: 'memory:free-on-death', logger: false } as const;

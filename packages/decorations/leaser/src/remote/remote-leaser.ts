@@ -95,10 +95,14 @@ export class RemoteLeaser {
     return Array.from(this.#sessions.values(), ({ keeper }) => keeper);
   }
 
-  /** Ends all leases and waiting calls. Waits for the holders, and then for up to 5 s until the claims of those that have finished are removed. */
-  async close(): Promise<void> {
+  /**
+   * Ends all leases and waiting calls. Waits for the holders, and then for up to 5 s until the claims of those that have finished are removed.
+   * Resolves to false if a claim may still be in the table.
+   */
+  async close(): Promise<boolean> {
     await this.#grace.run(() => this.#keepers, leaseEnds.clientStops);
     const limit = new AbortController();
+    const isUnfinished = this.#keepers.some(({ holding }) => holding.length > 0);
     for (const keeper of this.#keepers) {
       const entry = { id: this.#nextId(), type: 'lease/end', version: 1, session: keeper.session } as const;
       keeper.close(
@@ -107,8 +111,10 @@ export class RemoteLeaser {
         () => void this.#table.append(entry, limit.signal),
       );
     }
-    await endWithin(this.#table.clock, closeMsMax, Promise.allSettled(this.#ending));
+    const ends = Promise.allSettled(this.#ending);
+    const isInTime = await endWithin(this.#table.clock, closeMsMax, ends);
     limit.abort();
+    return !isUnfinished && isInTime && (await ends).every(({ status }) => status === 'fulfilled');
   }
 
   /** Ends all leases, and rejects the waiting calls with `error`, because the table can no longer be used. Later calls begin anew. */
