@@ -14,21 +14,9 @@ export const abortedRunMutants = [
     'aborted-runs',
     [
       'a run that returns after the abort succeeds',
-      'signal.isTaken || this.#hasCheckThrown',
-      'false',
+      '    signal.throwIfAborted();\n  }',
+      '  }',
       'returns because of a stop',
-    ],
-    [
-      'a run that swallows the error of check() succeeds',
-      ' || this.#hasCheckThrown',
-      '',
-      'cannot have seen that abort',
-    ],
-    [
-      'the signal of a finished run is aborted',
-      '      this.#unwatchLock();\n      signal.close();\n',
-      '',
-      'is never aborted',
     ],
     ['a run without its lock goes on unseen', 'this.#beatAt >= this.#abandonAt', 'false', 'goes on after a lost lock'],
   ),
@@ -36,6 +24,16 @@ export const abortedRunMutants = [
     'a run is repeated while it outlasts a stop',
     'this.#isStopped && !this.#hasEnded',
     'false',
-    'is not repeated',
+    'is repeated once it has ended',
   ]),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/lease-handle.ts',
+    [['H111 a stop aborts a run at once', "!this.isRun || late === 'release'", 'true']],
+    ['schedules', 'campaigns/stop-model'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/stop-grace.ts',
+    [['H111 a stop aborts the lock of a run before the run', 'if (this.#isInRun(holder)) continue;', '']],
+    ['schedules', 'campaigns/stop-model'],
+  ),
 ];

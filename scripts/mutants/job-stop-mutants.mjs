@@ -9,14 +9,24 @@ export const jobStopMutants = [
   ...of(
     'schedules/src/runs/job-call',
     'job-stops',
-    ['H111 a stop passes for a crash', 'if (lock === this.#lock) this.#giveUp();', 'void lock;', 'two deployments'],
+    [
+      'H111 a stop passes for a crash',
+      "if (lock === this.#lock) this.#giveUpAfter('stop', endMs);",
+      'void lock;',
+      'two deployments',
+    ],
     [
       'H111 the error of a job that obeys a stop hides the stop',
       'if (!this.#isStopped)',
       'if (Number(1))',
       'use up the attempts',
     ],
-    ['H111 handle ends before its job', 'this.#isStopped && !Number', 'false && !Number', 'late success'],
+    [
+      'H111 handle ends before its job',
+      "this.#lockEnd !== 'revoked' && !Number",
+      'false && !Number',
+      'handle waits for a job',
+    ],
   ),
   ...mutantsOf(
     'packages/decorations/leaser/src/session/lease-handle.ts',

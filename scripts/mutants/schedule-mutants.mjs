@@ -49,12 +49,8 @@ export const scheduleMutants = [
   ...mutantsOf(
     'packages/decorations/leaser/src/session/stop-grace.ts',
     [
-      [
-        'H26 a stop takes the lock of an inner function without a grace',
-        'pauses.pause(Math.max(0, ms))',
-        'pauses.pause(0)',
-      ],
-      ['P12 a lock that a job takes prolongs the stop', 'endsAt - this.#clock.now()', '60_000'],
+      ['H26 a stop takes the lock of an inner function without a grace', 'at - this.#clock.now()', 'Math.min(0, at)'],
+      ['P12 a lock that a job takes prolongs the stop', 'at - this.#clock.now()', 'Number.isFinite(at) ? 60_000 : 0'],
       ['P12 a stopping process admits any call', '!caller.isTraced(holder)', 'true'],
     ],
     ['coordination', 'grace'],
@@ -83,7 +79,7 @@ export const scheduleMutants = [
   ),
   ...of('runs/job-call', 'schedule-failures', [
     'P12 a revocation does not free a sole process',
-    "reasonOf(error) === 'revoked'",
+    "this.#lockEnd === 'revoked'",
     'false',
   ]),
   ...of(
@@ -125,8 +121,8 @@ export const scheduleMutants = [
   ),
   ...simulated('runs/job-call', [
     'P12 a timeout does not free its schedule',
-    'this.#giveUpAfterGrace();\n    this.#signal.abort(this.#timeout);',
-    'this.#signal.abort(this.#timeout);',
+    "this.#giveUpAfter('grace', this.#task.graceMs);\n    this.interrupt(this.#timeout);",
+    'this.interrupt(this.#timeout);',
   ]),
   ...simulated(
     'record/run-transitions',

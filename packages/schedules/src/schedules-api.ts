@@ -46,7 +46,7 @@ export interface ScheduleOptions {
    */
   readonly overlap?: 'wait' | 'skip' | 'allow';
   /**
-   * Decides what happens if the process of a run dies, or if the abort of its signal ends the job. With `'skip'`, each tick starts
+   * Decides what happens if the process of a run dies, or if the run ends after an abort of its signal. With `'skip'`, each tick starts
    * at most once. `'retry'` runs it again.
    * @defaultValue `'skip'`
    */
@@ -69,8 +69,8 @@ export interface ScheduleOptions {
    */
   readonly jitter?: number;
   /**
-   * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. The run has then failed, unless the job never takes
-   * its signal, and returns within `graceMs`. After that time, the schedule goes on without it.
+   * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. The run has then failed, whatever it returns.
+   * If it still runs `graceMs` later, the schedule goes on without it.
    * @defaultValue no limit
    */
   readonly timeoutMs?: number;
@@ -85,10 +85,11 @@ export interface ScheduleOptions {
    * @defaultValue 3
    */
   readonly attemptsMax?: number;
-  /** Withdraws this process from the schedule, and aborts the signals of its runs. */
+  /** Withdraws this process, as a stop does: see `graceMs`. */
   readonly signal?: AbortSignal;
   /**
-   * The milliseconds that a job gets to end after a stop, an abort of `signal`, a revoked lock or `timeoutMs`. At most 3,600,000.
+   * A stop lets each run finish for this many milliseconds, and only then aborts its signal. A run that ends after an abort has not succeeded.
+   * A revoked lock and `timeoutMs` abort the signal at once, and the run then has this time to end. At most 3,600,000.
    * @defaultValue 2,000
    */
   readonly graceMs?: number;

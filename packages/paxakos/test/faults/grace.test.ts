@@ -9,7 +9,7 @@ const program = `
 import { startReplica } from 'paxakos';
 const [storage, date] = process.argv.slice(1);
 const replica = await startReplica({ storage, schedules: true, stopOnSignals: true, locks: { durationMs: 120_000 } });
-// A watch ends when the stop begins. The job does not take its signal, so that it may finish.
+// A watch ends when the stop begins.
 const stopping = (async () => { for await (const _ of replica.locks.watch('none')); })();
 async function job() {
   process.kill(process.pid, 'SIGTERM');

@@ -14,7 +14,6 @@ import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-rec
 import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
 import { JobCall } from '../runs/job-call.ts';
-import { withSignal } from '../runs/run-signal.ts';
 import type { Semaphore } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
@@ -184,8 +183,9 @@ export class JobAttempt {
     const owner = this.#owner;
     const { token } = record.run;
     if (this.#isReplaced) return;
-    // The lock was lost before the handler was called. Undo the claim, so that it does not count as an attempt.
-    if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: holding(this.#record) }));
+    // A stop or the loss of the lock came before the call of the handler. Undo the claim, so that it does not count as an attempt.
+    if (!hold.lock.isHeld || owner.ending.aborted)
+      return owner.persist(() => hold.close({ version, record: holding(this.#record) }));
     const known = { version, plans: 0 };
     const own: OwnRun = {
       id: this.#id,
@@ -210,10 +210,7 @@ export class JobAttempt {
     // Decode `data` again, because the next attempt must not see what the handler has changed in it.
     const unchanged = { ...record, data: recordIn(this.#offer).data };
     await owner.persist(() => this.#fail(keepsLock ? recordOnly : hold, unchanged, version, record.run, end));
-    const lateEnd = call.end.then(async ({ outcome }) => {
-      if (outcome === 'succeeded') await owner.persist(() => this.#succeed(recordOnly, version));
-      if (keepsLock) await hold.release();
-    });
+    const lateEnd = call.end.then(() => (keepsLock ? hold.release() : undefined));
     if (isAwaited) this.#lateEnd = lateEnd;
   }
 
@@ -262,15 +259,23 @@ export class JobAttempt {
     const { data, group } = this.#record;
     const { slicer } = this.#parts;
     const job: ScheduledJob = (given) => {
-      const { name: kind, scheduledAt, attempt, token, check } = given;
+      const { name: kind, scheduledAt, attempt, token, check, signal } = given;
       void slicer.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
       // `plan` has refused such a date, unless a handler of the application's state has called it.
       const refusal = refusalOfDate('plan.at', run.scheduledAt, run.startedAt);
       if (refusal !== undefined) throw new UnrecoverableError(refusal.message);
-      const call = (data: unknown): unknown => {
-        const fields = { kind, key, ...(group !== undefined && { group }), data, scheduledAt, attempt, token, check };
-        return handling.handler(withSignal(fields, () => given.signal));
-      };
+      const call = (data: unknown): unknown =>
+        handling.handler({
+          kind,
+          key,
+          ...(group !== undefined && { group }),
+          data,
+          scheduledAt,
+          attempt,
+          token,
+          check,
+          signal,
+        });
       // After the asynchronous validation, ask the slicer again, because other handlers may have used up the time slice meanwhile.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
@@ -278,8 +283,8 @@ export class JobAttempt {
     return new JobCall(this.#parts, task, run, lock, ending);
   }
 
-  /** Deletes the job after its handler has succeeded, even if the run was given up before that. A newer job with the same key stays. */
-  async #succeed(hold: Pick<RunHold, 'close'>, version: number): Promise<void> {
+  /** Deletes the job after its handler has succeeded, even if another worker has recorded the run as interrupted. A newer job with the same key stays. */
+  async #succeed(hold: RunHold, version: number): Promise<void> {
     // Mark the run as over, because a transaction that the handler has started without awaiting it may still enqueue this key.
     if (this.#own?.state === 'planned') this.#own.state = 'over';
     if (await hold.close({ version })) return;

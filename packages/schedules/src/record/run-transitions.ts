@@ -62,7 +62,7 @@ export const repeats = (other: WaitingRun, run: WaitingRun): boolean =>
   other.scheduledAt === run.scheduledAt && other.isTriggered === run.isTriggered && other.attempt > run.attempt;
 
 /**
- * Records that a handler has succeeded after its run was already recorded as failed or interrupted, and cancels the retries of its tick. It also
+ * Records that a handler has succeeded, although another process has recorded its run as interrupted, and cancels the retries of its tick. It also
  * moves the run from the count of that first outcome to `succeeded`. If the history no longer has the run, `countedAs` gives the first outcome. If
  * both are missing, no count changes.
  */

@@ -175,21 +175,18 @@ export class ScheduleReports {
 
   timedOut(task: Task, run: ClaimedRun, error: Error, sequel: Sequel): void {
     const problem = `aborts a run that has taken longer than timeoutMs (${task.timeoutMs} ms)`;
-    const next = `Unless the run still succeeds, the ${sequelText(task, run, sequel)}`;
+    const next = `The ${sequelText(task, run, sequel)}`;
     this.#warn(task, `${problem}. ${next}. Find out why the job hangs, or raise timeoutMs`, false, { error }, problem);
   }
 
   abandoned(task: Task, run: ClaimedRun, reason: unknown): void {
     const problem = `has abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} (${textOf(reason, briefBytes)})`;
     const remedy = 'Pass signal to each slow call, and send token with each write';
-    this.#warn(
-      task,
-      `${problem}. The handler is still running after graceMs, and may overlap with later runs. ${remedy}`,
-    );
+    this.#warn(task, `${problem}. The handler is still running, and may overlap with later runs. ${remedy}`);
   }
 
-  abandonedEnded(task: Task, run: ClaimedRun, { outcome, durationMs }: RunEnd): void {
-    const end = `has ended after ${secondsOf(durationMs ?? 0)}, with ${outcome === 'succeeded' ? 'a return' : 'an error'}`;
+  abandonedEnded(task: Task, run: ClaimedRun, { durationMs }: RunEnd): void {
+    const end = `has ended after ${secondsOf(durationMs ?? 0)}`;
     const warning = 'Its writes may have come after those of later runs';
     this.#warn(task, `notes that the abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} ${end}. ${warning}`);
   }

@@ -132,6 +132,7 @@ export class ClaimLoop extends WorkLoop {
   /** Ends the loop, and aborts the signals of its runs, because its schedule is removed or over. */
   cancel(): void {
     this.end(undefined);
+    for (const call of this.jobs) call.cancel();
   }
 
   protected override end(reason: unknown): void {
@@ -326,10 +327,10 @@ export class ClaimLoop extends WorkLoop {
   async #claim(lane: number, lock: Lock): Promise<ClaimedRun | undefined> {
     const { token } = lock;
     // Read the time again, because the wait for the lock may have been long.
-    const time = await abortable(this.#parts.clusterClock.read(), lock.signal);
+    const time = await abortable(this.readTime(), lock.signal);
     const write: Write = (name, change) => this.#parts.store.change(name, change);
     const record = await this.#change(write, time, (offer) => {
-      if (offer.lane !== lane || !lock.isHeld) return undefined;
+      if (offer.lane !== lane || !lock.isHeld || this.isEnding) return undefined;
       const overdueAt = overdueAtOf(offer.record, this.#schedule, time.reached);
       const record = claimed(offer.record, { startedAt: time.reached, node: this.#parts.id, token, lane, overdueAt });
       return record && { ...offer, record };

@@ -12,7 +12,6 @@ import type { ScheduledRun } from '../schedules-api.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
-import { RunSignal, withSignal } from './run-signal.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -26,13 +25,18 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
 
 /** The interval at which a run checks the clock, in milliseconds. A gap of twice this length counts as a blocked event loop. */
 const beatMs = 250;
+/** After a stop has aborted its signal, a run has this many milliseconds to end. The stop waits a second longer, so that the result is recorded. */
+const endMs = 1_000;
+
+type LeaseLostReason = LeaseLostError['reason'];
+type Timer = 'beat' | 'timeout' | 'grace' | 'stop';
 
 /**
- * One call of the function of a job or a schedule. Its signal is aborted after `timeoutMs`, when its lock ends, or by `interrupt`. A function
- * that may have seen the abort has not succeeded, even if it returns: it counts as if it had thrown the reason of the abort.
+ * One call of the function of a job or a schedule. Its signal is aborted after `timeoutMs`, when its lock ends, or by `interrupt`. A stop ends
+ * that lock after `graceMs`. A function that ends after an abort has not succeeded: if it returns, it counts as if it had thrown the reason.
  *
- * JavaScript cannot kill a function. So if the function still runs `graceMs` after a timeout, a revocation or a stop, the run is *given up*:
- * `outcome` resolves, and the cluster continues without it. `end` resolves only when the function really returns or throws.
+ * JavaScript cannot kill a function. So if the function still runs `graceMs` after a timeout or a revocation, or `endMs` after the abort of a stop,
+ * the run is *given up*: `outcome` resolves, and the cluster continues without it. `end` resolves only when the function really returns or throws.
  */
 export class JobCall {
   /** Resolves when the job has ended or is given up. */
@@ -46,16 +50,15 @@ export class JobCall {
   readonly #run: ClaimedRun;
   readonly #lock: Lock;
   readonly #ending: AbortSignal;
-  readonly #signal = new RunSignal();
+  readonly #aborter = new AbortController();
   readonly #unwatchLock: () => void;
   readonly #startedAt: number;
-  readonly #timers = new Map<'beat' | 'timeout' | 'grace', () => void>();
+  readonly #timers = new Map<Timer, () => void>();
   #settle: ((end: RunEnd) => void) | undefined;
   #timeout: Error | undefined;
   #beatAt: number;
   #blockedMs = 0;
   #warnAfterMs: number;
-  #hasCheckThrown = false;
   #hasEnded = false;
   /** After the lock is lost, other processes may run the job. If the function still runs here at this time, the run is reported as abandoned. */
   #abandonAt = Number.POSITIVE_INFINITY;
@@ -71,7 +74,7 @@ export class JobCall {
     this.#startedAt = parts.clock.now();
     this.#beatAt = this.#startedAt;
     this.#warnAfterMs = (run.overdueAt ?? Number.POSITIVE_INFINITY) - run.startedAt;
-    const unwatch = whenAborted(ending, () => this.#onEnding());
+    const unwatch = whenAborted(ending, () => this.#giveUpIfStopped());
     this.outcome = new Promise<RunEnd>((resolve) => {
       this.#settle = resolve;
     }).finally(unwatch);
@@ -82,17 +85,22 @@ export class JobCall {
     this.end = this.#call();
   }
 
-  /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
-  interrupt(reason: Error): void {
-    this.#signal.abort(reason);
+  /**
+   * Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. Does nothing after that end, because a
+   * listener that discards unfinished work must not discard finished work.
+   */
+  interrupt(reason: unknown): void {
+    if (!this.#hasEnded) this.#aborter.abort(reason);
   }
 
-  /**
-   * True if `run` or `handle` must wait for the function to end, even after `graceMs` is over and the run is given up. That is so if a stop has
-   * interrupted the run, unless the job has `timeoutMs`.
-   */
+  /** Aborts the signal of a tick at once, because its schedule is removed. */
+  cancel(): void {
+    this.interrupt(this.#endError('its schedule was removed', 'ended'));
+  }
+
+  /** True if `run` or `handle` must wait for the function to end, although a stop has given up the run. A job with `timeoutMs` may hang. */
   get isAwaited(): boolean {
-    return this.#isStopped && !Number.isFinite(this.#task.timeoutMs);
+    return this.#ending.aborted && this.#lockEnd !== 'revoked' && !Number.isFinite(this.#task.timeoutMs);
   }
 
   /** True if a stop has given up the run, and its function still runs. No other run may start until the function ends, or its lock expires (H26). */
@@ -100,17 +108,23 @@ export class JobCall {
     return this.#isStopped && !this.#hasEnded;
   }
 
-  /**
-   * Ends the run as interrupted, without waiting for its function, if it uses this lock, whose grace period is over. Without a recorded result,
-   * other processes would mistake the stop for a crash.
-   */
-  giveUpUnder(lock: Lock): void {
-    if (lock === this.#lock) this.#giveUp();
+  /** Gives the run up soon if it uses this lock, whose grace period is over. Without a recorded result, the stop would pass for a crash. */
+  onGraceEnd(lock: Lock): void {
+    if (lock === this.#lock) this.#giveUpAfter('stop', endMs);
   }
 
-  /** True if the process is stopping, or the caller has aborted the `signal` of `run` or `handle`, and the lock was not lost or revoked before that. */
+  get #signal(): AbortSignal {
+    return this.#aborter.signal;
+  }
+
+  /** The reason why the lock has ended, if it has. */
+  get #lockEnd(): LeaseLostReason | undefined {
+    return (this.#lock.signal.reason as LeaseLostError | undefined)?.reason;
+  }
+
+  /** True if the process is stopping, or the caller has aborted the `signal` of `run` or `handle`, and the lock is not lost or revoked. */
   get #isStopped(): boolean {
-    return this.#ending.aborted && reasonOf(this.#lock.signal.reason) === 'ended';
+    return this.#ending.aborted && (this.#lockEnd ?? 'ended') === 'ended';
   }
 
   get #elapsedMs(): number {
@@ -120,34 +134,29 @@ export class JobCall {
   readonly #check = (): void => {
     // Check the timeout here too, because its timer cannot fire while the job blocks the event loop.
     if (this.#elapsedMs >= this.#task.timeoutMs) this.#timeOut();
-    try {
-      this.#lock.check();
-      if (this.#signal.isAborted) throw this.#signal.reason;
-    } catch (error) {
-      this.#hasCheckThrown = true;
-      throw error;
-    }
+    this.#lock.check();
+    this.#signal.throwIfAborted();
     // A lock that several runs share stays held after this run.
-    if (!this.#hasEnded) return;
-    const { name, token } = this.#lock;
-    throw new LeaseLostError(name, token, 'the run is over', { subject: 'the right to run' }, 'released');
+    if (this.#hasEnded) throw this.#endError('the run is over', 'released');
   };
+
+  #endError(why: string, reason: LeaseLostReason): LeaseLostError {
+    return new LeaseLostError(this.#lock.name, this.#lock.token, why, { subject: 'the right to run' }, reason);
+  }
 
   async #callFunction(): Promise<void> {
     const { name, job, run } = this.#task;
     const { token, attempt, isTriggered } = this.#run;
     const scheduledAt = new Date(this.#run.scheduledAt);
     const signal = this.#signal;
-    const fields = { name, scheduledAt, attempt, isTriggered, token, check: this.#check };
-    const given: ScheduledRun = withSignal(fields, () => signal.take());
+    const given: ScheduledRun = { name, scheduledAt, attempt, isTriggered, token, check: this.#check, signal };
     try {
       await runPlannedJob(this.#lock, run, () => job(given));
     } finally {
       this.#hasEnded = true;
       this.#unwatchLock();
-      signal.close();
     }
-    if (signal.isAborted && (signal.isTaken || this.#hasCheckThrown)) throw signal.reason;
+    signal.throwIfAborted();
   }
 
   async #call(): Promise<RunEnd> {
@@ -162,7 +171,7 @@ export class JobCall {
     } catch (thrown) {
       const error = readable(thrown);
       const { isHeld } = this.#lock;
-      const isExpected = this.#signal.isAborted && (error === this.#signal.reason || isInterruption(error));
+      const isExpected = this.#signal.aborted && (error === this.#signal.reason || isInterruption(error));
       const isGivenUp = this.#settle === undefined;
       const end = this.#concludeWith(error, isHeld, isExpected ? undefined : stackOf(error));
       if (!isExpected) reports.jobFailed(this.#task, this.#run, error, isGivenUp ? 'givenUp' : this.#sequelOf(end));
@@ -176,9 +185,18 @@ export class JobCall {
       return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
     if (isPaxakosError(error, 'PAXAKOS_RETRY_AFTER')) return this.#conclude('failed', thrown, error.delayMs);
     if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
-    if (!this.#isStopped) return this.#conclude(isHeld && !this.#signal.isAborted ? 'failed' : 'interrupted', thrown);
-    const text = `a stop has interrupted the job, which ended within graceMs: ${textOf(error, errorBytesMax - 100)}`;
+    if (!this.#isStopped) return this.#conclude(isHeld && !this.#signal.aborted ? 'failed' : 'interrupted', thrown);
+    // The stop may have caused an error before the abort, too, for example by closing a pool of connections.
+    const text = this.#lock.isHeld
+      ? `a stop has interrupted the job: ${textOf(error, errorBytesMax - 100)}`
+      : this.#lateText;
     return this.#conclude('interrupted', { ...thrown, error: text, isStopped: true });
+  }
+
+  get #lateText(): string {
+    const { call, graceMs } = this.#task;
+    const problem = `a stop has interrupted the job, which did not end within graceMs (${graceMs} ms)`;
+    return `${problem}. To let it finish, pass a longer graceMs to ${call}()`;
   }
 
   /** Returns what follows a run with this end, by the rule that also changes the stored record. */
@@ -197,8 +215,8 @@ export class JobCall {
     if (settle === undefined) return end;
     this.#settle = undefined;
     for (const cancel of this.#timers.values()) cancel();
-    if (this.#timers.has('beat')) this.#measureBlock();
-    if (reasonOf(this.#lock.signal.reason) === 'lost' && this.#blockedMs >= 2 * beatMs)
+    this.#measureBlock();
+    if (this.#lockEnd === 'lost' && this.#blockedMs >= 2 * beatMs)
       reports.blocked(this.#task, this.#run, this.#blockedMs);
     if (outcome === 'failed' && !end.isUnrecoverable && namedMs === undefined) reports.adviseRetries(this.#task);
     record('schedule_run_duration_seconds', this.#elapsedMs);
@@ -215,7 +233,7 @@ export class JobCall {
     return { retryAt: Math.max(clusterClock.latest(), this.#run.startedAt) + waitMs };
   }
 
-  #after(timer: 'beat' | 'timeout' | 'grace', ms: number, callback: () => void): void {
+  #after(timer: Timer, ms: number, callback: () => void): void {
     if (this.#settle !== undefined) this.#timers.set(timer, this.#parts.clock.after(ms, callback));
   }
 
@@ -240,32 +258,24 @@ export class JobCall {
     this.#timeout = Object.assign(new Error(message), { name: 'TimeoutError' });
     const sequel = this.#sequelOf({ outcome: 'failed', durationMs: 0, error: message });
     this.#parts.reports.timedOut(this.#task, this.#run, this.#timeout, sequel);
-    this.#giveUpAfterGrace();
-    this.#signal.abort(this.#timeout);
+    this.#giveUpAfter('grace', this.#task.graceMs);
+    this.interrupt(this.#timeout);
   }
 
   #onLockEnd(error: unknown): void {
-    if (reasonOf(error) === 'revoked') this.#giveUpAfterGrace();
-    if (reasonOf(error) === 'lost') this.#abandonAt = this.#parts.clock.now() + this.#task.graceMs;
-    this.#signal.abort(error);
+    if (this.#lockEnd === 'revoked') this.#giveUpAfter('grace', this.#task.graceMs);
+    if (this.#lockEnd === 'lost') this.#abandonAt = this.#parts.clock.now() + this.#task.graceMs;
+    this.#giveUpIfStopped();
+    this.interrupt(error);
   }
 
-  /**
-   * Called when the process stops, or the caller aborts `signal`. Cancels the timers, which must not keep a stopped process alive.
-   * No timer is needed for `graceMs`, because the lock signals its end. Only a job with `timeoutMs` gets its own grace timer, so
-   * that it is given up even if the lock is lost.
-   */
-  #onEnding(): void {
-    for (const timer of ['beat', 'timeout'] as const) {
-      this.#timers.get(timer)?.();
-      this.#timers.delete(timer);
-    }
-    if (Number.isFinite(this.#task.timeoutMs)) this.#giveUpAfterGrace();
+  /** A lock that is lost has no grace period whose end would give the run up. The timers of the run must not keep a stopped process alive. */
+  #giveUpIfStopped(): void {
+    if (this.#ending.aborted && this.#lockEnd === 'lost') this.#giveUpAfter('stop', endMs);
   }
 
-  #giveUpAfterGrace(): void {
-    if (this.#timers.has('grace')) return;
-    this.#after('grace', this.#task.graceMs, () => this.#giveUp());
+  #giveUpAfter(timer: 'grace' | 'stop', ms: number): void {
+    if (!this.#timers.has(timer)) this.#after(timer, ms, () => this.#giveUp());
   }
 
   /** Reports that the function is still running without its lock, and reports again when it has ended. */
@@ -283,17 +293,11 @@ export class JobCall {
 
   #giveUp(): void {
     this.#abandon();
-    const { call, graceMs } = this.#task;
-    const problem = `a stop has interrupted the job, which did not end within graceMs (${graceMs} ms)`;
-    const remedy = `To let it finish, pass a longer graceMs to ${call}()`;
     if (this.#timeout !== undefined) this.#conclude('failed', { error: textOf(this.#timeout) });
-    else if (this.#isStopped) this.#conclude('interrupted', { error: `${problem}. ${remedy}`, isStopped: true });
+    else if (this.#isStopped) this.#conclude('interrupted', { error: this.#lateText, isStopped: true });
     else this.#conclude('interrupted', { error: textOf(this.#lock.signal.reason) });
   }
 }
-
-const reasonOf = (error: unknown): string | undefined =>
-  isPaxakosError(error, 'PAXAKOS_LEASE_LOST') ? (error as { readonly reason?: string }).reason : undefined;
 
 /** Returns a thrown value, or its text if a look at that value throws, as with a getter or a proxy. */
 function readable(thrown: unknown): unknown {

@@ -28,13 +28,10 @@ export interface RunParts extends CallParts {
 /** The result of a run of this process. */
 interface OwnEnd {
   readonly end: RunEnd | 'unstarted';
-  /** The run itself. It is set only for a success, which must be recorded even if the record no longer lists the run because it was given up. */
+  /** The run itself. It is set only for a success, which must be recorded even if another process has recorded the run as interrupted. */
   readonly run?: ClaimedRun;
-  /**
-   * For a success: the outcome under which the run was counted if it was given up before. Recording the success corrects that count. The field is
-   * cleared before the write, so that a retry of the write does not correct the count twice.
-   */
-  countedAs?: RunEnd['outcome'] | undefined;
+  /** True once a write of the result has begun. It may have taken effect, so a retry must not correct the counts of the record again. */
+  wasSent?: boolean;
 }
 
 /**
@@ -90,32 +87,24 @@ export class RunSupervisor {
   start(run: ClaimedRun, lock: Lock, ending: AbortSignal): void {
     this.#own.set(run.token, run);
     const work = async (): Promise<void> => {
-      const call = lock.isHeld ? new JobCall(this.#parts, this.#schedule, run, lock, ending) : undefined;
+      const mayStart = lock.isHeld && !ending.aborted;
+      const call = mayStart ? new JobCall(this.#parts, this.#schedule, run, lock, ending) : undefined;
       if (call !== undefined) this.calls.add(call);
       const end = (await call?.outcome) ?? 'unstarted';
       if (call !== undefined) this.calls.delete(call);
       const { isAwaited, keepsLock } = call ?? {};
       const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
       try {
-        this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });
+        this.#ends.set(run.token, isSuccess ? { end, run } : { end });
         await this.#record(run);
       } finally {
         if (!keepsLock) await lock.release();
         this.#own.delete(run.token);
-        if (call !== undefined && end !== 'unstarted' && !isSuccess) {
-          const ended = call.end.then((late) => this.#onLateEnd(run, late, end)).then(() => lock.release());
-          if (isAwaited) await ended;
-        }
+        const released = call?.end.then(() => lock.release());
+        if (isAwaited) await released;
       }
     };
     void this.#track(work());
-  }
-
-  /** Records the success of a run that was given up. Never rejects. */
-  async #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): Promise<void> {
-    if (end.outcome !== 'succeeded') return;
-    this.#ends.set(run.token, { end, run, countedAs: recorded.outcome });
-    await this.#monitor(run);
   }
 
   /** Called if it is unknown whether the claim with this token was committed. If the run turns up in the record, it is put back as not started. */
@@ -144,8 +133,7 @@ export class RunSupervisor {
   /** Resolves once the jobs of this process have ended, or are given up. */
   async close(): Promise<void> {
     for (const waiting of this.#monitors.values()) waiting.abort(null);
-    // Loop, because a handler that succeeds after its run was given up adds another task, which records that success.
-    while (this.#tasks.size > 0) await Promise.all(this.#tasks);
+    await Promise.all(this.#tasks);
   }
 
   #track(work: Promise<void>, forget?: () => void): Promise<void> {
@@ -179,15 +167,15 @@ export class RunSupervisor {
     const { semaphores, isNearLimit, reports, scheduleCount, store } = this.#parts;
     const schedule = this.#schedule;
     const own = this.#ends.get(run.token);
-    const { end = unreported, countedAs } = own ?? {};
-    if (own !== undefined) own.countedAs = undefined;
+    const { end = unreported, wasSent = false } = own ?? {};
+    if (own !== undefined) own.wasSent = true;
     const isListed = (record: ScheduleRecord): boolean => record.running.some(({ token }) => token === run.token);
     const change = (record: ScheduleRecord): ScheduleRecord => {
       const bytes = historyBytesOf(scheduleCount());
       const stored = end !== 'unstarted' && isNearLimit(record) ? briefEnd(end) : end;
       return isListed(record) || end === 'unstarted' || end.outcome !== 'succeeded'
         ? ended(record, schedule, run.token, stored, bytes)
-        : succeededLate(record, run, end, countedAs, bytes);
+        : succeededLate(record, run, end, wasSent ? undefined : 'interrupted', bytes);
     };
     const { before, record } = await semaphores.ends.withPermit(() =>
       store.change(schedule.name, (stored) => ({ record: stored.record && change(stored.record) })),

@@ -62,14 +62,14 @@ export abstract class WorkLoop implements Sleeper {
     return this.ending.aborted;
   }
 
-  /** The options for the lock of a run. */
+  /** The options for the lock of a run. The leaser aborts the signal of such a lock only at the end of `graceMs`. */
   protected get lockOptions(): TakeLockOptions {
     const { graceMs, durationMs } = this.#policy;
     return {
       endSignal: this.ending,
       graceMs,
       onGraceEnd: (lock) => {
-        for (const call of this.jobs) call.giveUpUnder(lock);
+        for (const call of this.jobs) call.onGraceEnd(lock);
       },
       ...(durationMs && { durationMs }),
     };

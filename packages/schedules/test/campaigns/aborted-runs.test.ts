@@ -1,11 +1,13 @@
-// Goal: a run that an abort has cut short is no success, and a run that ignores the abort is reported. Method: a cluster on a virtual clock.
+// Goal: a stop lets a run finish before it aborts its signal, a run that ends after an abort is no success, and a run that ignores the abort is
+// reported. Method: a cluster on a virtual clock.
+import type { Locks } from '@paxakos/coordination';
 import test from 'ava';
 import type { HandleOptions, ScheduledRun } from '../../src/index.ts';
 import { JobCluster, jobCluster } from './job-cluster.ts';
 import { dateAt, type Kind, kinds } from './schedule-cluster.ts';
 
 type Run = Pick<ScheduledRun, 'signal' | 'check' | 'attempt'>;
-type Options = Pick<HandleOptions, 'timeoutMs' | 'signal' | 'failed' | 'interrupted'>;
+type Options = Pick<HandleOptions, 'timeoutMs' | 'graceMs' | 'signal' | 'failed' | 'interrupted'>;
 type Handler = (run: Run, cluster: JobCluster) => unknown;
 
 const sleep = (cluster: JobCluster, ms: number): Promise<void> =>
@@ -91,16 +93,49 @@ for (const work of ['job', 'tick'] as const) {
       });
     }
 
-  test(`a ${work} that returns after the abort succeeds only if it cannot have seen that abort`, async (t) => {
-    const handlers: Handler[] = [
-      ({ check }, cluster) => sleep(cluster, 1_500).then(check).catch(String),
-      (run, cluster) => sleep(cluster, 1_500).then(() => run.signal.aborted),
-      ({ ...copy }) => aborted(copy.signal),
-      ({ check }, cluster) => Promise.resolve(check()).then(() => sleep(cluster, 1_500)),
-    ];
+  test(`a ${work} that returns after an abort has not succeeded, although it has never looked at its signal`, async (t) => {
     const outcomes: unknown[] = [];
-    for (const handler of handlers) outcomes.push(await outcomeOf(await abort('clients', work, 'stop', handler), work));
-    t.deepEqual(outcomes, ['interrupted', 'interrupted', 'interrupted', 'succeeded']);
+    const late: Handler = (_, cluster) => sleep(cluster, 5_500);
+    for (const cause of Object.keys(causes))
+      outcomes.push(await outcomeOf(await abort('clients', work, cause, late), work));
+    t.deepEqual(outcomes, ['failed', 'interrupted', 'interrupted', 'interrupted']);
+  });
+
+  for (const kind of kinds)
+    for (const cause of ['stop', 'withdrawal']) {
+      test(`${kind}: a short ${work} that logs its run, and passes its signal on, finishes during a ${cause}`, async (t) => {
+        const cluster = await abort(kind, work, cause, async (run, cluster) => {
+          JSON.stringify(run);
+          await Promise.race([sleep(cluster, 2_500), aborted(run.signal)]);
+          run.check();
+        });
+        t.is(await outcomeOf(cluster, work), 'succeeded');
+        t.deepEqual(cluster.warnings, []);
+      });
+
+      test(`${kind}: a ${work} that throws during the grace of a ${cause} is interrupted, and has not failed`, async (t) => {
+        const fail = (): never => {
+          throw new Error('the pool is closed');
+        };
+        const cluster = await abort(kind, work, cause, (_, cluster) => sleep(cluster, 1_500).then(fail));
+        t.is(await outcomeOf(cluster, work), 'interrupted');
+      });
+    }
+
+  test(`H26: the signal of a ${work} is aborted if its lock is lost during a long grace`, async (t) => {
+    const cluster = await new JobCluster('clients', 7, ['a']).begin();
+    let reason: unknown;
+    const hang = ({ signal }: Run) => new Promise(() => (signal.onabort = () => (reason = signal.reason)));
+    works[work].start(cluster, hang, { graceMs: 3_600_000 });
+    await cluster.passTo(2);
+    const stopping = cluster.worker('x').stop();
+    await cluster.passTo(3);
+    t.is(reason, undefined);
+    cluster.network.pause('x');
+    await cluster.passTo(6);
+    t.like(reason, { reason: 'lost' });
+    await cluster.clock.run(stopping);
+    t.true(cluster.seconds < 15);
   });
 
   test(`the signal of a ${work} that has ended is never aborted, but check() throws`, async (t) => {
@@ -114,23 +149,84 @@ for (const work of ['job', 'tick'] as const) {
   });
 }
 
-test('another worker finishes a job that has returned from its loop in a deployment', async (t) => {
+const loops = {
+  'its own signal': (_: Locks, loop: (signal: AbortSignal) => Promise<void>, { signal }: Run) => loop(signal),
+  'the signal of take': async (locks: Locks, loop: (signal: AbortSignal) => Promise<void>) => {
+    await using lock = await locks.take('newsletter', { graceMs: 5_000 });
+    await loop(lock.signal);
+  },
+  'the signal of using': (locks: Locks, loop: (signal: AbortSignal) => Promise<void>) =>
+    locks.using('newsletter', ({ signal }) => loop(signal)).catch(() => {}),
+};
+
+for (const kind of kinds)
+  for (const [name, around] of Object.entries(loops))
+    test(`${kind}: another worker finishes a job that leaves its loop on ${name} in a deployment`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const [x, y] = cluster.workers;
+      const sent = new Set<number>();
+      async function send(signal: AbortSignal): Promise<void> {
+        for (let mail = 0; mail < 40 && !signal.aborted; mail += 1) {
+          await sleep(cluster, 100);
+          sent.add(mail);
+        }
+      }
+      const handle = (id: string) => cluster.handle(id, { job: (run) => around(cluster.worker(id).locks, send, run) });
+      void handle(x);
+      await cluster.plan('newsletter');
+      await cluster.clock.until(() => sent.size === 5);
+      void handle(y);
+      await cluster.clock.run(cluster.worker(x).stop());
+      t.true(sent.size >= 25 && sent.size < 28, `${sent.size}`);
+      await cluster.clock.pass(5_500);
+      t.deepEqual([sent.size, cluster.trace, await cluster.jobs()], [40, 'newsletter#1 newsletter#2', []]);
+    });
+
+for (const kind of kinds)
+  test(`${kind}: a lock around a worker is handed over at once, although a run has used up its grace`, async (t) => {
+    const cluster = await jobCluster(kind);
+    const [x, y] = cluster.workers;
+    const job = ({ signal }: Run) => aborted(signal).then(() => sleep(cluster, 500));
+    const consume = ({ signal }: Pick<Run, 'signal'>) => cluster.handle(x, { job, signal });
+    cluster
+      .worker(x)
+      .locks.using('consumer', consume, { durationMs: 10_000 })
+      .catch(() => {});
+    await cluster.plan('a');
+    await cluster.started(1);
+    const stoppedAt = cluster.seconds;
+    void cluster.worker(x).stop();
+    await cluster.clock.run(cluster.worker(y).locks.take('consumer'));
+    t.true(cluster.seconds < stoppedAt + 4, `${cluster.seconds - stoppedAt} s`);
+  });
+
+test('a lock that a finished job has left for other runs ends after them', async (t) => {
   const cluster = await new JobCluster('clients', 7, ['a']).begin();
-  const sent = new Set<number>();
-  async function send({ signal }: Run): Promise<void> {
-    for (let mail = 0; mail < 40; mail += 1) {
-      if (signal.aborted) return;
-      await sleep(cluster, 100);
-      sent.add(mail);
-    }
-  }
-  void cluster.worker('x').schedules.handle('mail', send);
-  await cluster.plan('newsletter');
-  await cluster.clock.until(() => sent.size === 5);
-  void cluster.worker('y').schedules.handle('mail', send);
-  await cluster.clock.run(cluster.worker('x').stop());
-  await cluster.clock.pass(5_000);
-  t.deepEqual([sent.size, await cluster.jobs()], [40, []]);
+  const { locks, stop } = cluster.worker('x');
+  const taken = Promise.withResolvers<Pick<Run, 'signal'>>();
+  const take = () =>
+    locks
+      .take('shared')
+      .then(taken.resolve)
+      .then(() => sleep(cluster, 1_000));
+  void cluster.handle('x', { job: take });
+  void cluster.handle('x', { kind: 'long', jobMs: 5_000, graceMs: 10_000 });
+  for (const kind of ['mail', 'long']) await cluster.clock.run(cluster.api.plan(kind, 'a'));
+  const { signal } = await cluster.clock.run(taken.promise);
+  await cluster.started(2);
+  const stopping = stop();
+  await cluster.clock.pass(4_000);
+  t.false(signal.aborted);
+  await cluster.clock.run(stopping);
+});
+
+test('the removal of a date aborts its run at once', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  void cluster.join('x', { expression: dateAt(1), jobMs: 60_000, graceMs: 30_000 });
+  await cluster.passTo(2);
+  await cluster.clock.run(cluster.api.remove('report'));
+  await cluster.passTo(3);
+  t.like(cluster.lastCall.signal.reason, { code: 'PAXAKOS_LEASE_LOST', reason: 'ended' });
 });
 
 test('the reason of a signal tells a cancellation, a timeout and a stop apart', async (t) => {

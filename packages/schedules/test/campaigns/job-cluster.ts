@@ -29,8 +29,7 @@ export class JobCluster extends ScheduleCluster {
   handle(id: string, { kind = 'mail', jobMs, job, ...options }: Work = {}): Promise<void> {
     const { schedules, clock } = this.worker(id);
     const work = async (given: JobRun): Promise<void> => {
-      // A copy would take the signal.
-      const run = Object.assign(given, { id, startedAt: this.seconds });
+      const run = { ...given, id, startedAt: this.seconds };
       this.runs.push(run);
       if (jobMs !== undefined) await new Promise<void>((resolve) => void clock.after(jobMs, resolve));
       await job?.(run);

@@ -42,7 +42,7 @@ for (const kind of kinds) {
     t.is(cluster.runs.length, 49);
   });
 
-  test(`H111 on ${kind}: a stop interrupts a job without a grace at once, although another run has a long one`, async (t) => {
+  test(`H111 on ${kind}: a stop gives a job without a grace only a second, although another run has a long one`, async (t) => {
     const cluster = await jobCluster(kind);
     const [x] = cluster.workers;
     await cluster.plan('a');
@@ -50,7 +50,7 @@ for (const kind of kinds) {
     void cluster.join(x, { job: forever, graceMs: 20_000 });
     await cluster.clock.until(() => cluster.runs.length === 1 && cluster.calls.length === 1);
     const stopping = cluster.worker(x).stop();
-    await cluster.clock.pass(1_000);
+    await cluster.clock.pass(1_500);
     t.regex(`${(await cluster.jobs())[0]?.last?.error}`, stopText);
     await cluster.clock.run(stopping);
   });
@@ -62,11 +62,12 @@ for (const kind of kinds) {
     const running = cluster.join(x, { jobMs: 5_000, graceMs: 500, signal: withdrawal.signal });
     await cluster.passTo(1.5);
     withdrawal.abort();
-    await cluster.passTo(2.5);
+    await cluster.passTo(3.5);
     t.regex(`${(await cluster.list(y))[0]?.last?.error}`, stopText);
     t.regex(cluster.warnings.join(), stopText);
     await cluster.clock.run(running);
-    t.like(await cluster.list(y), [{ last: { outcome: 'succeeded' } }]);
+    t.true(cluster.seconds >= 6);
+    t.like(await cluster.list(y), [{ last: { outcome: 'interrupted' } }]);
     void cluster.join(x, { job: forever });
     await cluster.clock.until(() => cluster.calls.length === 2);
     await cluster.clock.run(cluster.worker(x).stop());
@@ -105,19 +106,19 @@ for (const kind of kinds)
       t.notRegex(cluster.warnings.join(), /cancelled or replaced/);
     });
 
-    test(`on ${kind}: a ${name} that follows its signal is repeated at once after a stop`, async (t) => {
+    test(`on ${kind}: a ${name} that follows its signal is repeated at once after the grace of a stop`, async (t) => {
       const cluster = await jobCluster(kind);
       const job = ({ signal }: Run) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason)));
       const seconds = await secondsToRepeat(cluster, start, { job }, cluster.worker(cluster.workers[0]).stop);
-      t.log(`${seconds} s`);
-      t.true(seconds !== undefined && seconds < 0.6, `${seconds} s`);
+      t.true(seconds !== undefined && seconds >= 2 && seconds < 2.6, `${seconds} s`);
     });
 
-    test(`H26 on ${kind}: a ${name} that succeeds after the grace of a withdrawal is not repeated`, async (t) => {
+    test(`H26 on ${kind}: a ${name} that outlasts the grace of a withdrawal is repeated once it has ended`, async (t) => {
       const cluster = await jobCluster(kind);
       const withdrawal = new AbortController();
       const work = { jobMs: 9_000, durationMs: 10_000, signal: withdrawal.signal };
-      t.is(await secondsToRepeat(cluster, start, work, () => withdrawal.abort()), undefined);
+      const seconds = await secondsToRepeat(cluster, start, work, () => withdrawal.abort());
+      t.true(seconds !== undefined && seconds >= 8 && seconds < 8.6, `${seconds} s`);
     });
   }
 
@@ -133,7 +134,7 @@ test('H111: stops use up the attempts, and the error names the stop and graceMs'
   }
 });
 
-test('H111: handle waits for a job that a withdrawal has given up, and its late success counts', async (t) => {
+test('H111: handle waits for a job that a withdrawal has given up', async (t) => {
   const cluster = await jobCluster('clients');
   const withdrawal = new AbortController();
   const handling = cluster.handle('x', { jobMs: 3_000, graceMs: 100, signal: withdrawal.signal });
@@ -141,7 +142,8 @@ test('H111: handle waits for a job that a withdrawal has given up, and its late 
   await cluster.started(1);
   withdrawal.abort();
   await cluster.clock.run(handling);
-  t.deepEqual(await cluster.jobs(), []);
+  t.true(cluster.seconds >= (await cluster.started(1)).startedAt + 3);
+  t.like(await cluster.jobs(), [{ state: 'waiting', last: { outcome: 'interrupted' } }]);
 });
 
 for (const kind of cases(['members'] as const, ['clients'] as const))

@@ -56,7 +56,9 @@ for (const kind of kinds) {
     const [x, y] = cluster.workers;
     const { maps, stop } = cluster.worker(x);
     const job = (run: Run): unknown =>
-      run.key === 'b' ? run.check() : maps.transaction((_, { plan }) => plan('mail', 'c'));
+      run.key === 'b'
+        ? new Promise((end) => (run.signal.onabort = end))
+        : maps.transaction((_, { plan }) => plan('mail', 'c'));
     const handling = cluster.handle(x, { jobMs: 1_000, job });
     for (const key of ['a', 'b']) await cluster.plan(key);
     await cluster.started(2);
@@ -139,7 +141,7 @@ test('a failing job backs off, delays no other, stays visible, and can be retrie
   t.is(await clock.run(api.job('mail', 'a')), undefined);
 });
 
-test('a timeout frees the place of a job, and its late success still counts', async (t) => {
+test('a timeout frees the place of a job, and its late return is no success', async (t) => {
   const cluster = await jobCluster('clients');
   void cluster.handle('x', { jobMs: 4_000, timeoutMs: 500, graceMs: 100, concurrency: 1 });
   for (const key of ['a', 'b']) await cluster.plan(key);
@@ -148,7 +150,10 @@ test('a timeout frees the place of a job, and its late success still counts', as
   t.regex(cluster.warnings.at(-1) as string, /pass failed: 'retry'/);
   await cluster.plan('b', 100);
   await cluster.passTo(7);
-  t.like(await cluster.jobs(), [{ key: 'b', state: 'waiting' }]);
+  t.like(await cluster.jobs(), [
+    { key: 'a', state: 'failed' },
+    { key: 'b', state: 'waiting' },
+  ]);
 });
 
 test('H111 a job that kills each process fails for good, and those beside it do not', async (t) => {

@@ -8,15 +8,11 @@ const fail = (): Promise<never> => Promise.reject(new Error('no paper'));
 const once = '1 0 0 * * *';
 
 for (const kind of kinds) {
-  test(`${kind}: the late success of a job that has blocked its loop is recorded, and ends the attempts`, async (t) => {
+  test(`${kind}: a success that is recorded only after the loss of the lock ends the attempts`, async (t) => {
     const cluster = await scheduleCluster(kind);
-    cluster.joinAll({ expression: once, missed: 'all', interrupted: 'retry', jobMs: 100 });
-    await cluster.clock.until(() => cluster.calls.length === 1);
-    const first = cluster.lastCall.id;
-    cluster.pause(first);
+    cluster.joinAll({ expression: once, missed: 'all', interrupted: 'retry', job: ({ id }) => cluster.pause(id) });
     await cluster.clock.until(() => cluster.calls.length === 2);
-    const second = cluster.lastCall.id;
-    cluster.pause(second);
+    const [first, second] = cluster.calls.map(({ id }) => id) as [string, string];
     await cluster.clock.pass(500);
     cluster.resume(first);
     await cluster.clock.pass(8_000);
@@ -29,6 +25,18 @@ for (const kind of kinds) {
       await cluster.history(),
       [2, 1].map((attempt) => ({ attempt, outcome: 'succeeded' })),
     );
+  });
+
+  test(`${kind}: a run that outlives its lock, because its loop was blocked, is repeated, and the log says why`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    cluster.joinAll({ expression: once, missed: 'all', interrupted: 'retry', jobMs: 100 });
+    await cluster.clock.until(() => cluster.calls.length === 1);
+    const { id } = cluster.lastCall;
+    cluster.pause(id);
+    await cluster.clock.pass(8_000);
+    cluster.resume(id);
+    await cluster.clock.pass(5_000);
+    t.like(await cluster.list(), [{ counts: { succeeded: 1, interrupted: 1 } }]);
     t.regex(
       cluster.warnings.join('\n'),
       /event loop was blocked.* for [\d.]+ s.*Pass durationMs: \d+000.*worker thread/,
@@ -150,7 +158,7 @@ for (const kind of kinds) {
     t.is(cluster.worker(id).clock.pending, 0, 'no timer is left');
   });
 
-  test(`${kind}: a run that obeys its timeout is retried, and one that succeeds after it was given up is not`, async (t) => {
+  test(`${kind}: a run that obeys its timeout is retried, and so is one that returns after it was given up`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const plan = {
       expression: once,
@@ -163,8 +171,8 @@ for (const kind of kinds) {
     cluster.joinAll({ ...plan, name: 'obeying', obeys: true });
     cluster.joinAll(plan);
     await cluster.passTo(5);
-    t.like(await cluster.list(), [{ counts: { failed: 2 } }, { counts: { failed: 0, succeeded: 1 } }]);
-    t.is(cluster.calls.length, 3);
+    t.like(await cluster.list(), [{ counts: { failed: 2 } }, { counts: { failed: 2, succeeded: 0 } }]);
+    t.is(cluster.calls.length, 4);
   });
 
   test(`${kind}: a failed tick runs again in another process, after a growing backoff, and each tick has its own attempts`, async (t) => {

@@ -39,7 +39,7 @@ for (const kind of kinds) {
     });
 
     test(`${kind}, ${JSON.stringify(plan)}: if a stop aborts a job, the runs are ${attempts}`, async (t) => {
-      const cluster = await duringRun(kind, { ...plan, obeys: true });
+      const cluster = await duringRun(kind, { ...plan, obeys: true, graceMs: 500 });
       await cluster.clock.run(cluster.worker(cluster.lastCall.id).stop());
       await cluster.passTo(17.9);
       t.is(cluster.attempts, attempts);

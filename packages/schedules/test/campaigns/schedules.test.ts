@@ -61,7 +61,7 @@ for (const kind of kinds) {
     t.true((cluster.calls[1]?.startedAt as number) >= (cluster.calls[0]?.endedAt as number));
     withdrawal.abort();
     await cluster.clock.run(running);
-    t.true(cluster.lastCall.signal.aborted && cluster.lastCall.endedAt !== undefined, 'run waits for its job');
+    t.true(!cluster.lastCall.signal.aborted && cluster.lastCall.endedAt !== undefined, 'run waits for its job');
     t.true(await cluster.clock.run(schedules.remove('report')));
     t.false(await cluster.clock.run(schedules.remove('report')));
     t.deepEqual(await cluster.list(), []);

@@ -41,6 +41,8 @@ export interface LeaseCaller {
    * lease again without a gap.
    */
   readonly keepsExpiredClaim?: boolean;
+  /** True for the lease under which a job or a tick runs. A stop or `endSignal` aborts its signal at the end of `graceMs`, and not at the beginning. */
+  readonly isRun?: boolean;
 }
 
 /** A call to `takeLease`. */
@@ -57,7 +59,7 @@ export interface TakeLeaseCall {
 }
 
 /** The time between the call of `onGraceEnd` and the end of the wait for the holder, in milliseconds. The holder can use it for a last write. */
-const lastWriteMs = 2_000;
+export const lastWriteMs: number = 2_000;
 /** A stop waits this many milliseconds for the release of a lease that has no `graceMs`. */
 const stopGraceMs = 2_000;
 
@@ -65,8 +67,8 @@ const stopGraceMs = 2_000;
  * One claim of this node, from the call to `takeLease` until the lease has ended.
  *
  * The phase goes from `waiting` to `held` (`grant`) to `over` (`release` or `lose`), or from `waiting` to `over` (`refuse`). `windDown` starts a
- * grace period: the holder sees the lease as ended, but the claim is still renewed. Invariant: once `isHeld` has changed from true to false, it
- * stays false.
+ * grace period: the holder sees the lease as ended, but the claim is still renewed. A run sees that end only once the period is over. Invariant:
+ * once `isHeld` has changed from true to false, it stays false.
  */
 export class LeaseHandle implements Lease {
   readonly request: ClaimRequest;
@@ -86,6 +88,7 @@ export class LeaseHandle implements Lease {
   #released: Promise<void> | undefined;
   #woundDown: Promise<void> | undefined;
   #onOver: (() => void) | undefined;
+  #over: PromiseWithResolvers<void> | undefined;
   #unwatch: (() => void) | undefined;
   #cancelLimit: (() => void) | undefined;
 
@@ -153,6 +156,17 @@ export class LeaseHandle implements Lease {
     return this.graceMs > 0 || this.#call.onGraceEnd !== undefined;
   }
 
+  get isRun(): boolean {
+    return this.caller?.isRun === true && this.hasGrace;
+  }
+
+  /** Resolves once the lease is released or lost. */
+  get over(): Promise<void> {
+    this.#over ??= Promise.withResolvers();
+    if (this.#phase === 'over') this.#over.resolve();
+    return this.#over.promise;
+  }
+
   get caller(): LeaseCaller | undefined {
     return this.#call.caller;
   }
@@ -212,6 +226,7 @@ export class LeaseHandle implements Lease {
     this.#unwatch?.();
     this.#cancelLimit?.();
     this.#onOver?.();
+    this.#over?.resolve();
   }
 
   /** Ends the lease for its holder, and releases it after `graceMs` even if the holder goes on. That is the purpose of a revocation. */
@@ -231,6 +246,10 @@ export class LeaseHandle implements Lease {
   async #windDown(end: LeaseEnd, graceMs: number, late: 'release' | 'expire'): Promise<void> {
     this.#session.checkExpiry();
     if (this.#phase !== 'held') return;
+    const tellHolder = (): void => {
+      this.#noteEnd(end);
+      this.reportLoss();
+    };
     this.graceEndsAt ??= this.#session.clock.now() + graceMs;
     this.#woundDown ??= new Promise((resolve) => {
       const { clock, durationMs } = this.#session;
@@ -243,6 +262,7 @@ export class LeaseHandle implements Lease {
       let cancel = clock.after(graceMs, () => {
         if (onGraceEnd === undefined) return giveUp();
         cancel = clock.after(lastWriteMs, giveUp);
+        tellHolder();
         onGraceEnd(this);
       });
       this.#onOver = () => {
@@ -250,8 +270,7 @@ export class LeaseHandle implements Lease {
         resolve();
       };
     });
-    this.#noteEnd(end);
-    this.reportLoss();
+    if (!this.isRun || late === 'release') tellHolder();
     await this.#woundDown;
   }
 

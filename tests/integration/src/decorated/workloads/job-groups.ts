@@ -56,7 +56,7 @@ class JobGroups implements WorkloadRun<Apis> {
   readonly #history = new MapHistory<Commit>('commits');
   /** The jobs that must exist, by key, in the order of their commits. */
   readonly #open = new Map<string, Step>();
-  /** The ids of the jobs that have started, and of those for which a run has returned. */
+  /** The ids of the jobs that have started, and of those for which a run has returned before any abort. */
   readonly #started = new Set<number>();
   readonly #returned = new Set<number>();
   /** The last run that the log has begun in each group. */
@@ -192,7 +192,7 @@ class JobGroups implements WorkloadRun<Apis> {
     await pass(participant, random.between(0, isHealed() ? 50 : random.chance(0.2) ? 2_000 : 300));
     this.#calls.delete(run);
     if (!isHealed() && random.chance(0.3)) throw new Error('the job fails');
-    this.#returned.add(run.data as number);
+    if (!run.signal.aborted) this.#returned.add(run.data as number);
   }
 }
 

@@ -33,7 +33,7 @@ class Jobs implements WorkloadRun<Apis> {
   readonly #history = new MapHistory<Order>('orders');
   /** The jobs that must exist, as `jobsIn` returns them. */
   readonly #open = new Map<string, number>();
-  /** The orders for which a run has returned. */
+  /** The orders for which a run has returned before any abort. */
   readonly #returned = new Set<number>();
   /** For each order whose job is gone, the last token of a lock at that entry. A paused process may still begin a run that it has claimed. */
   readonly #fences = new Map<number, number>();
@@ -171,7 +171,7 @@ class Jobs implements WorkloadRun<Apis> {
     }
   }
 
-  async #serve(participant: Participant<Apis>, { attempt, data, key, token }: JobRun): Promise<void> {
+  async #serve(participant: Participant<Apis>, { attempt, data, key, signal, token }: JobRun): Promise<void> {
     const { count, isHealed, random, reportViolation } = participant.context;
     const id = data as number;
     if (this.#open.get(key) !== id && token > (this.#fences.get(id) ?? 0))
@@ -183,7 +183,7 @@ class Jobs implements WorkloadRun<Apis> {
     // Some runs outlast the grace.
     await pass(participant, random.between(0, !isHealed() && random.chance(0.3) ? 2_000 : 500));
     if (!isHealed() && random.chance(0.2)) throw new Error('the job fails');
-    this.#returned.add(id);
+    if (!signal.aborted) this.#returned.add(id);
   }
 }
 

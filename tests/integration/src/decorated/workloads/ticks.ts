@@ -16,7 +16,7 @@ const intervalMs = 700;
 const graceMs = 300;
 const timeoutMs = 400;
 
-const fates = ['usual', 'usual', 'throws', 'never ends', 'succeeds late'] as const;
+const fates = ['usual', 'usual', 'throws', 'never ends', 'returns late'] as const;
 
 class Ticks implements WorkloadRun<Apis> {
   /** A lock trusts the clock of its holder to within 1 %. */
@@ -26,7 +26,7 @@ class Ticks implements WorkloadRun<Apis> {
   readonly #attempts = new Set<string>();
   readonly #started = new Set<number>();
   readonly #ended = new Set<number>();
-  /** The tokens of the jobs that have returned. */
+  /** The tokens of the jobs that have returned before any abort. */
   readonly #returned = new Set<number>();
   /** For each tick whose success a history has shown: a token that no further attempt may exceed. */
   readonly #fences = new Map<number, number>();
@@ -99,8 +99,6 @@ class Ticks implements WorkloadRun<Apis> {
       ...(random.chance(0.6) && { missed: 'all', missedMax: 1_000 }),
       ...(isRetried && { interrupted: 'retry', attemptsMax: 1_000 }),
       ...(fails && { failed: 'retry', timeoutMs, backoffMs: 100, attemptsMax: isRetried ? 1_000 : 2 }),
-      // A retry waits for long enough that a late success finds it.
-      ...(fails && !isRetried && { backoffMs: 1_500 }),
     };
   }
 
@@ -129,12 +127,12 @@ class Ticks implements WorkloadRun<Apis> {
     if (fate !== 'usual') count(`a job ${fate}`);
     if (fate === 'never ends') await new Promise(() => {});
     const usualMs = isHealed() ? 0 : random.between(0, random.chance(0.2) ? 1_500 : 300);
-    await pass(participant, fate === 'succeeds late' ? timeoutMs + graceMs + 100 : usualMs);
+    await pass(participant, fate === 'returns late' ? timeoutMs + graceMs + 100 : usualMs);
     ending.abort();
     if (fate === 'throws') throw new Error('the job fails');
     if (fate === 'usual') run.check();
-    this.#returned.add(run.token);
-    if (fate === 'succeeds late') context.clock.after(400, () => void this.#readHistory(participant).catch(() => {}));
+    if (!run.signal.aborted) this.#returned.add(run.token);
+    if (fate === 'returns late') context.clock.after(400, () => void this.#readHistory(participant).catch(() => {}));
     if (run.isTriggered) return;
     this.#ended.add(tick);
     if (tick > this.#healedAt && this.#pause?.isOpen !== true) this.#healedTick ??= tick;
