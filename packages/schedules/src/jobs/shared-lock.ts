@@ -134,8 +134,9 @@ class SharedHold implements RunHold {
   }
 
   async release(): Promise<void> {
-    // If the lock is no longer held, the run ends in the log together with that lock.
-    if (this.#token !== undefined && this.lock.isHeld) await this.#shared.parts.persist(() => this.#end());
+    // If the lock is lost, the run ends in the log together with that lock. After a stop, another run may keep the lock for much longer.
+    const isKept = this.lock.isHeld || this.lock.signal.reason.reason === 'ended';
+    if (this.#token !== undefined && isKept) await this.#shared.parts.persist(() => this.#end());
     await this.#shared.leave();
   }
 }

@@ -122,6 +122,19 @@ for (const kind of kinds)
     });
   }
 
+test('a job that ends after a withdrawal has given it up is repeated at once, although another job hangs', async (t) => {
+  const cluster = await jobCluster('clients');
+  const withdrawal = new AbortController();
+  const job = ({ key }: Run) => key === 'hangs' && forever();
+  void cluster.handle('x', { jobMs: 4_000, job, durationMs: 10_000, signal: withdrawal.signal });
+  for (const key of ['late', 'hangs']) await cluster.plan(key);
+  await cluster.started(2);
+  withdrawal.abort();
+  void cluster.handle('y');
+  await cluster.clock.pass(5_000);
+  t.is(cluster.trace, 'late#1 hangs#1 late#2');
+});
+
 test('H111: stops use up the attempts, and the error names the stop and graceMs', async (t) => {
   const obeying = ({ signal }: Run) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason)));
   for (const job of [forever, obeying]) {
