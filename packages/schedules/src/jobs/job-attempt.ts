@@ -19,7 +19,8 @@ import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
 import type { HandlerTimeSlicer } from './handler-time-slicer.ts';
 import { claimedJob, endedJob, holding, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
-import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.ts';
+import { type Closing, closeIn, unlessChanged } from './run-hold.ts';
+import type { RunHold } from './shared-lock.ts';
 
 /** The parts of a member or a client that its jobs use. */
 export interface JobParts extends LoopParts {

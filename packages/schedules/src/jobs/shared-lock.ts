@@ -4,7 +4,7 @@ import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/
 import type { Clock } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { JobRecord } from './job-record.ts';
-import { type Begun, type Closing, closeIn, type RunHold } from './run-hold.ts';
+import { type Begun, type Closing, closeIn } from './run-hold.ts';
 
 /** A lock without runs is released after this many milliseconds, so that an idle process writes nothing. */
 const idleMs = 1_000;
@@ -57,7 +57,7 @@ export class SharedLock {
   hold(id: string): RunHold {
     this.#holds += 1;
     this.#cancelIdle?.();
-    return new SharedHold(this, id);
+    return new RunHold(this, id);
   }
 
   /** Admits no further run, and releases the lock after the last one. */
@@ -80,7 +80,8 @@ export class SharedLock {
   }
 }
 
-class SharedHold implements RunHold {
+/** One attempt's exclusive right to run a key. Call `begin` to claim the job, `close` to record the result, and always `release`. */
+export class RunHold {
   readonly lock: Lock;
   readonly #shared: SharedLock;
   readonly #key: string;
@@ -93,6 +94,7 @@ class SharedHold implements RunHold {
     this.#key = key;
   }
 
+  /** Claims the job, and stores `recordOf(token)`. Resolves to `undefined` if the job no longer has `version`, or if another run has claimed it. */
   async begin(recordOf: (token: number) => JobRecord, version: number): Promise<Begun | undefined> {
     const { name: lock, token: holder } = this.lock;
     const { head, tail } = around(recordOf);
@@ -118,6 +120,7 @@ class SharedHold implements RunHold {
     }
   }
 
+  /** Records the result of the run. Resolves to false if the job has changed since `closing.version`, so that nothing was recorded. */
   async close(closing: Closing): Promise<boolean> {
     const { jobs, nextBatch } = this.#shared.parts;
     if (this.#token === undefined) return closeIn(jobs, this.#key, closing);
@@ -133,6 +136,7 @@ class SharedHold implements RunHold {
     return isRecorded;
   }
 
+  /** Lets the next run of the key begin. Never rejects. */
   async release(): Promise<void> {
     // If the lock is lost, the run ends in the log together with that lock. After a stop, another run may keep the lock for much longer.
     const isKept = this.lock.isHeld || this.lock.signal.reason.reason === 'ended';
