@@ -9,7 +9,8 @@ import { checkedMs, checkNames, invalid, type StoreOptions } from './store-optio
 export interface RateLimitStoreOptions extends StoreOptions {
   /**
    * The prefix of this limiter's keys, of up to 200 characters. Limiters on one map share their counts if, and only if, they have the same prefix.
-   * @defaultValue the `windowMs` and the `limit` of the limiter, and its number among the limiters of this process that have the same two
+   * A second limiter with the same `limit` and `windowMs` on one map must have a prefix.
+   * @defaultValue the `limit` and the `windowMs` of the limiter, such as `'100/60000'`
    */
   readonly prefix?: string;
 }
@@ -36,8 +37,8 @@ const lateMs = 5_000;
  */
 const mapNumbers = new WeakMap<object, number>();
 let mapCount = 0;
-/** For each map, the number of stores in this process by the settings of their limiters. */
-const storesBySettings = new WeakMap<object, Map<string, number>>();
+/** For each map, the default prefixes that the limiters of this process have taken. */
+const defaultPrefixes = new WeakMap<object, Set<string>>();
 /** A store caches the current window of at most this many visitors, and then drops the oldest. That visitor's next request reads the window again. */
 const knownWindowsMax = 16_384;
 
@@ -47,6 +48,8 @@ class PaxakosRateLimitStore implements RateLimitStore {
   readonly #known = new Map<string, Found<Window>>();
   #prefix: string | undefined;
   #windowMs: number | undefined;
+  /** The error of `init`. Each call throws it again, because newer versions of `express-rate-limit` only log it. */
+  #refusal: Error | undefined;
 
   constructor(map: StoreMap, options: RateLimitStoreOptions) {
     checkNames('rateLimitStore', options, ['prefix']);
@@ -67,11 +70,14 @@ class PaxakosRateLimitStore implements RateLimitStore {
     this.#windowMs = checkedMs('rateLimit.windowMs', windowMs, lifetimeMsMax);
     if (this.#prefix !== undefined) return;
     const settings = typeof limit === 'number' ? `${limit}/${windowMs}` : `${windowMs}`;
-    // Limiters with equal settings must count apart. Each process of a program creates them in the same order, so they get the same numbers.
-    const counts = storesBySettings.get(this.#map) ?? new Map<string, number>();
-    const number = (counts.get(settings) ?? 0) + 1;
-    storesBySettings.set(this.#map, counts.set(settings, number));
-    this.#prefix = number === 1 ? settings : `${settings} #${number}`;
+    const taken = defaultPrefixes.getOrInsertComputed(this.#map, () => new Set());
+    if (taken.has(settings)) {
+      const problem = `another limiter on this map has the same limit and windowMs (${settings})`;
+      this.#refusal = invalid('rateLimitStore.prefix', undefined, `${problem}, so pass a prefix such as 'login'`);
+      throw this.#refusal;
+    }
+    taken.add(settings);
+    this.#prefix = settings;
   }
 
   get(key: string): ReturnType<RateLimitStore['get']> {
@@ -187,6 +193,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
    * beginning of another limiter's keys.
    */
   #base(): string {
+    if (this.#refusal !== undefined) throw this.#refusal;
     return `rate ${JSON.stringify(this.#prefix ?? this.#checkedWindowMs())}`;
   }
 

@@ -103,23 +103,36 @@ test.serial('rateLimitStore: a known window ends with a reset or a deletion by a
   }
 });
 
-test.serial(
-  'rateLimitStore: two limiters with equal settings count apart, and each shares its count with other processes',
-  async (t) => {
-    const { map } = await startMaps(t);
-    function program(of: StoreMap) {
-      const [login, search] = [rateLimitStore(of, patient), rateLimitStore(of, patient)];
-      for (const store of [login, search]) rateLimit({ windowMs: 900_000, limit: 5, store });
-      return { login, search };
+for (const [version, load] of Object.entries({ newest: () => libraries.newest, oldest: libraries.oldest }))
+  test.serial(`${version} express-rate-limit: a second limiter with equal settings needs a prefix`, async (t) => {
+    const [{ map }, { rateLimit }] = [await startMaps(t), load()];
+    warningsOf(t);
+    const complaints: unknown[] = [];
+    const complain = (error: unknown) => void complaints.push(error);
+    function limiterOf(of: StoreMap, options = {}) {
+      const store = rateLimitStore(of, { ...patient, ...options });
+      try {
+        // The newest version logs the error of a store, and the oldest throws it.
+        rateLimit({ windowMs: 900_000, limit: 5, store, logger: { error: complain, warn: complain } });
+      } catch (error) {
+        complain(error);
+      }
+      return store;
     }
-    const [one, other] = [program(map), program(replacing(map, {}))];
-    for (const { login } of [one, other, one]) await login.increment('k');
-    t.like(await other.search.increment('k'), { totalHits: 1 });
-    await one.search.resetKey('k');
-    t.like(await other.login.increment('k'), { totalHits: 4 });
-    t.truthy(await map.get('rate "5/900000":k'), 'the first limiter keeps its stored keys');
-  },
-);
+    const [login, search] = [limiterOf(map), limiterOf(map)];
+    const refusal = { code: 'PAXAKOS_INVALID', message: /^rateLimitStore.prefix is undefined: .*5\/900000/ };
+    t.like(complaints, [{ option: 'rateLimitStore.prefix' }]);
+    for (const call of ['increment', 'get', 'resetKey', 'resetAll'] as const)
+      await t.throwsAsync(search[call]('k'), refusal);
+    // Another process creates the two in the other order, with a prefix for the search.
+    const other = replacing(map, {});
+    const [otherSearch, otherLogin] = [limiterOf(other, { prefix: '5/900000 #2' }), limiterOf(other)];
+    for (const store of [login, otherSearch, otherLogin]) await store.increment('k');
+    t.like(await login.increment('k'), { totalHits: 3 });
+    t.is(complaints.length, 1);
+    const keys = (await map.entries()).map(({ key }) => key).filter((key) => key.endsWith(':k'));
+    t.deepEqual(keys, ['rate "5/900000":k', 'rate "5/900000 #2":k'], 'the keys of 0.11.0');
+  });
 
 for (const [version, load] of Object.entries({ newest: () => libraries.newest, oldest: libraries.oldest }))
   test.serial(
