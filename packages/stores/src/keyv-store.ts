@@ -1,5 +1,6 @@
 import { DatedMap, fittingKey } from './dated-map.ts';
 import { type Entry, LegacyKeys } from './legacy-keys.ts';
+import { copyOf } from './plain-data.ts';
 import { codeOf, type StoreMap } from './store-map.ts';
 import { checkNames, checkNotDate, invalid, type StoreOptions } from './store-options.ts';
 
@@ -121,7 +122,12 @@ class PaxakosKeyvStore implements KeyvStore {
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
     const { mapKey, fields } = this.#locate(key);
-    const entry = { value, ...fields, ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }) };
+    // Without Keyv's serializer, the value is no string, and the caller may change it while the write waits.
+    const entry = {
+      value: copyOf(value),
+      ...fields,
+      ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }),
+    };
     const write = async (signal: AbortSignal): Promise<void> => {
       try {
         checkNotDate('Keyv.ttl', ttl);

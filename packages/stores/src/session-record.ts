@@ -1,4 +1,5 @@
 import type { Dated } from './dated-map.ts';
+import { invalid } from './store-options.ts';
 
 interface Cookie {
   readonly expires?: string | null;
@@ -18,10 +19,18 @@ export interface SessionRecord extends Required<Dated> {
  * learns, so such a session expires after `idleMs`.
  */
 export function recordOf(session: object, idleMs: number): SessionRecord {
-  const { cookie = {}, ...data } = JSON.parse(JSON.stringify(session)) as { cookie?: Cookie & { maxAge?: unknown } };
+  const { cookie = {}, ...data } = JSON.parse(JSON.stringify(session, refuseRawJson)) as {
+    cookie?: Cookie & { maxAge?: unknown };
+  };
   const date = new Date(cookie.expires || Number.NaN).getTime();
   const leftMs = typeof cookie.maxAge === 'number' ? cookie.maxAge : idleMs;
   return { expiresAt: Number.isNaN(date) ? Date.now() + leftMs : date, cookie, data: JSON.stringify(data) };
+}
+
+function refuseRawJson(key: string, value: unknown): unknown {
+  if (JSON.isRawJSON(value))
+    throw invalid(`session.${key}`, value, 'raw JSON would be read back as another value, so use a string');
+  return value;
 }
 
 /** Returns the cookie with its date by the clock of this process. The stored cookie has its date by the clock of the process that wrote it. */

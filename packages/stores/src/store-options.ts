@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { isPlain } from './plain-data.ts';
 
 /** The options of each store. */
 export interface StoreOptions {
@@ -26,9 +27,10 @@ export function invalid(option: string, value: unknown, remedy: string): TypeErr
 
 export function checkNames(store: string, options: unknown, own: readonly string[]): void {
   const names = [...own, 'timeoutMs', 'whenFull'];
-  const remedy = `pass an object with ${names.join(', ')}`;
-  if (typeof options !== 'object' || options === null) throw invalid(`${store}: options`, options, remedy);
-  for (const [name, value] of Object.entries(options))
+  const remedy = `pass a plain object with ${names.join(', ')}`;
+  if (!isPlain(options) && !names.some((name) => name in Object(options)))
+    throw invalid(`${store}: options`, options, remedy);
+  for (const [name, value] of Object.entries(options as object))
     if (!names.includes(name)) throw invalid(`${store}.${name}`, value, `there is no such option, so ${remedy}`);
 }
 
