@@ -1,4 +1,5 @@
 // Goal: a `StateMap` behaves like a `Map`, its frozen copies never change, and its order depends only on its entries.
+import { crc32 } from 'node:zlib';
 import test from 'ava';
 import * as fc from 'fast-check';
 import { FrozenState } from '../../src/formats/frozen-state.ts';
@@ -48,6 +49,18 @@ test('StateMap: the order of the entries does not depend on the order of the cha
     }),
     { numRuns: 100 },
   );
+});
+
+test('StateMap and BytesMap: the order of the entries is that of 0.11.0, because a handler may act on it', (t) => {
+  const checksumsOf = (length: number): number[] => {
+    const entries = Array.from({ length }, (_, at) => [String(at).padStart(4, '0'), new Uint8Array(1)] as const);
+    return [new StateMap(entries), new BytesMap(entries)].map((map) => crc32([...map.keys()].join()));
+  };
+  t.deepEqual([64, 65, 1_000].map(checksumsOf), [
+    [2874276463, 3526548440],
+    [1926914559, 1976390803],
+    [1461109708, 3928215685],
+  ]);
 });
 
 test('StateMap: an iteration sees the map as it was when the iteration began', (t) => {
