@@ -43,6 +43,7 @@ import { stoppedMutants } from './stopped-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { surroundingsMutants } from './surroundings-mutants.mjs';
 import { transactionMutants } from './transaction-mutants.mjs';
+import { valueMutants } from './value-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
 import { versionMutants } from './version-mutants.mjs';
 import { waitingMutants } from './waiting-mutants.mjs';
@@ -66,6 +67,7 @@ export const allMutants = [
   ...lockMutants,
   ...revocationMutants,
   ...mapMutants,
+  ...valueMutants,
   ...transactionMutants,
   ...listMutants,
   ...counterMutants,

@@ -123,11 +123,10 @@ export const importRules = [
   // The protocol imports no values, so the queue that it shares with the transports lies there.
   coreRule('internal', {
     values: ['contracts', 'bytes', 'platform', 'plugin-kit'],
-    files: [`${core}protocol/collections/fifo.ts`],
+    files: [`${core}protocol/collections/fifo.ts`, `${core}values/value-copy.ts`],
   }),
   coreRule('formats', {
     values: ['contracts', 'bytes', 'values', 'plugin-kit', 'internal', 'protocol'],
-    files: [`${core}platform/native-crc.ts`],
   }),
   coreRule('communicator', { values: ['contracts', 'bytes', 'formats', 'platform', 'plugin-kit', 'internal'] }),
   coreRule('platform', { values: ['contracts'] }),

@@ -1,4 +1,5 @@
 import { cleanSetting, InvalidError } from '@paxakos/core/contracts';
+import { checkPlain } from '@paxakos/core/internal';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { readHost } from '@paxakos/settings';
 import { isLoopback } from '@paxakos/settings/internal';
@@ -41,6 +42,7 @@ export const isLocalName = (host: string): boolean => host === 'localhost' || is
 export function checkedOptions(options: AdminOptions): CheckedOptions {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new InvalidError('admin', options, 'pass an object, such as { port: 9100 }');
+  checkPlain('admin', options, names);
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new InvalidError(`admin.${unknown}`, undefined, `the options are ${names.join(', ')}`, 'does not exist');

@@ -19,4 +19,13 @@ export { recipeCodec, recipeTextOf } from './state/entries/recipe-codec.ts';
 export { jobLockOf } from './state/entries/reserved-names.ts';
 export { SortedKeys } from './state/items/sorted-keys.ts';
 export { checkNoDate, refusalOfDate, refusalOfInterval } from './state/jobs/date-doubts.ts';
-export { checkedJobName, checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, withData } from './state/jobs/job-plans.ts';
+export {
+  checkedJobName,
+  checkedPlan,
+  dataBytesMax,
+  type JobPlan,
+  jobIdOf,
+  jobPrefixOf,
+  withData,
+} from './state/jobs/job-plans.ts';
+export { epochMsOf, type PointInTime } from './state/jobs/point-in-time.ts';

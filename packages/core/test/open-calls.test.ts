@@ -4,7 +4,7 @@ import { OpenCalls } from '../src/internal/open-calls.ts';
 
 const overloaded = { code: 'PAXAKOS_OVERLOADED', message: /^shop\.buy is refused.* 2 such calls.*await some/ };
 
-function shop(openCalls = new OpenCalls({ buy: 2 })) {
+function shop(openCalls = new OpenCalls({ buy: { callsMax: 2 } })) {
   const started: { resolve(result: string): void; reject(error: Error): void }[] = [];
   const call = (_item: string) => new Promise<string>((resolve, reject) => started.push({ resolve, reject }));
   const api = openCalls.limit('shop', { buy: call, sell: call }, ['buy', 'sell'], (item) => item === 'exempt');

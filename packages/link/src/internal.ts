@@ -8,3 +8,4 @@ export { lacksService } from './contracts/cluster-link.ts';
 export type { RecordBatch, Recorded } from './contracts/installed-recipe.ts';
 export { type ObservedOperation, type Observer, Probe } from './contracts/probe.ts';
 export { untilReady } from './member/until-ready.ts';
+export { entryBytesMax } from './wire/client-message.ts';

@@ -3,7 +3,7 @@ import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { defineMember } from '../src/index.ts';
 import { schemaOf } from './bank.ts';
-import { collect, MemberCluster } from './member-cluster.ts';
+import { collect, MemberCluster, type Untyped } from './member-cluster.ts';
 
 const rowBytes = 64 * 1024;
 const rowsPerMiB = 16;
@@ -22,7 +22,7 @@ async function withList(mebibytes: number, options: object = {}) {
   const create = () => ({ entryTypes: ['list'], apply: () => list, freeze: () => text.repeat(3) });
   const member = defineMember({
     state: { create, thaw: create },
-    maps: { lists: schemaOf<unknown>(() => true) },
+    maps: { lists: true, checked: schemaOf<unknown>(() => true) },
     queries: { list: (_, isShort?: unknown) => (isShort === true ? [] : list) },
   });
   const cluster = await new MemberCluster(['a']).startAll(member, options);
@@ -44,6 +44,8 @@ async function withList(mebibytes: number, options: object = {}) {
 
 const entry = (fields: object = {}) => ({ id: crypto.randomUUID(), type: 'list', ...fields });
 const errorOf = (call: Promise<unknown>): Promise<unknown> => call.catch((error: unknown) => error);
+/** The limit of a result is a little above 1 MiB, so one more row is read. */
+const resultMiB = 1 + 1 / rowsPerMiB;
 const tooLarge = { code: 'PAXAKOS_QUERY', reason: 'result' };
 
 test('H114: queries and watches read a result of 24 MiB only up to the limit', async (t) => {
@@ -53,9 +55,9 @@ test('H114: queries and watches read a result of 24 MiB only up to the limit', a
       Promise.all(Array.from({ length: 40 }, (_, at) => errorOf(caller.query('list', at)))),
     );
     for (const error of errors) t.like(error, tooLarge);
-    t.is(takeRead(), 40);
+    t.is(takeRead(), 40 * resultMiB);
     t.like(await clock.run(collect(caller.watch('list')).end), tooLarge);
-    t.is(takeRead(), 1);
+    t.is(takeRead(), resultMiB);
   }
 });
 
@@ -71,21 +73,25 @@ test('H114: with another codec, equal queries share the refusal, and others do n
 });
 
 test('H114: an argument, the value of a key, and an entry are read only up to their limits', async (t) => {
-  const { clock, callers, list, takeRead } = await withList(24);
+  const { clock, client, callers, list, takeRead } = await withList(24);
   // The first entry of a type waits, and so is copied.
   await clock.run((callers[0] as (typeof callers)[0]).append(entry()));
   takeRead();
   for (const caller of callers) {
-    const { lists } = caller.maps as unknown as { lists: { set(key: string, value: unknown): Promise<unknown> } };
+    const { lists, checked } = caller.maps as Untyped;
     const calls = [
-      [() => caller.query('list', list), 1 / rowsPerMiB],
-      [() => lists.set('all', list), 1],
-      [() => caller.append(entry({ list })), 16],
+      // The codec reads up to the limit, and so does each count of open calls. The append of a client has two.
+      [() => caller.query('list', list), 2 / rowsPerMiB],
+      [() => lists.set('all', list), 2],
+      [() => caller.append(entry({ list })), (caller === client ? 3 : 2) * 16],
     ] as const;
     for (const [call, limit] of calls) {
       t.like(await clock.failure(call()), { code: 'PAXAKOS_INVALID' });
       t.is(takeRead(), limit);
     }
+    t.like(await clock.failure(checked.set('all', list)), { code: 'PAXAKOS_INVALID' });
+    // The copy for a schema reads each row twice, but shares its text.
+    t.is(takeRead(), 1 + 2 * 24);
   }
 });
 

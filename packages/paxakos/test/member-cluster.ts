@@ -4,6 +4,9 @@ import { connect, type MemberDefinition, type QueryCalls, type StartedNode, star
 
 export type MemberNode = StartedNode<{ locks: true }> & QueryCalls & { append(entry: object): Promise<unknown> };
 
+// biome-ignore lint/suspicious/noExplicitAny: Tests of bad input make calls that the types forbid.
+export type Untyped = any;
+
 // A virtual clock would run on while a module loads.
 import '@paxakos/client';
 import '@paxakos/coordination';

@@ -1,6 +1,13 @@
 import type { ClusterTime, JobsOptions, ProbeReading, RecipeContext, SignalOptions } from '@paxakos/coordination';
 import { checkedSignal, endOfCall, outsideTransactions, Probe } from '@paxakos/coordination/internal';
-import { JobSchemas, jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/internal/jobs';
+import {
+  dataBytesMax,
+  JobSchemas,
+  jobsBeside,
+  type PointInTime,
+  RecordSender,
+  refusalOfDate,
+} from '@paxakos/coordination/internal/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { abortable, OpenCalls } from '@paxakos/core/internal';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
@@ -143,7 +150,7 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
       this,
       jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }, schemas),
     );
-    new OpenCalls().limit('schedules', calls, limitedCalls);
+    new OpenCalls({ plan: { callBytesMax: dataBytesMax } }).limit('schedules', calls, limitedCalls);
     return outsideTransactions('schedules', calls, callsOutsideTransactions);
   }
 
@@ -160,7 +167,7 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
 
   async run(
     name: string,
-    expression: string | number | Date,
+    expression: string | number | PointInTime,
     job: ScheduledJob,
     options: ScheduleOptions = {},
   ): Promise<void> {

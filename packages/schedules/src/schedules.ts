@@ -1,4 +1,4 @@
-import type { JobData, KnownKind, PlanArguments, SignalOptions } from '@paxakos/coordination';
+import type { JobData, KnownKind, PlanArguments, PointInTime, SignalOptions } from '@paxakos/coordination';
 import type {
   CancelJobOptions,
   HandleOptions,
@@ -32,7 +32,12 @@ export interface Schedules extends JobCalls {
    * replica.schedules.run('report', '0 3 * * *', writeReport, { timeZone: 'Europe/Berlin' }).catch(console.error);
    * ```
    */
-  run(name: string, expression: string | number | Date, job: ScheduledJob, options?: ScheduleOptions): Promise<void>;
+  run(
+    name: string,
+    expression: string | number | PointInTime,
+    job: ScheduledJob,
+    options?: ScheduleOptions,
+  ): Promise<void>;
   /**
    * Resolves to the schedules of all processes, sorted by name. Rejects with the errors of `node.read`.
    *

@@ -1,4 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
+import { checkPlain } from '@paxakos/core/internal';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { cleanSecret, cleanSetting, hasInvisible, showText } from '@paxakos/settings';
 import type { BusConnection } from './bus-connection.ts';
@@ -125,6 +126,7 @@ function checkNames(client: object): void {
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
 export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptions {
+  checkPlain('natsTransport', options, ['connection']);
   const {
     connection,
     prefix: givenPrefix = 'paxakos',

@@ -1,4 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
+import { checkPlain } from '@paxakos/core/internal';
 import { checkedInteger, receiverListBytesMax } from '@paxakos/core/plugin-kit';
 import { cleanSetting } from '@paxakos/settings';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
@@ -153,6 +154,7 @@ function connectionOf(options: RedisTransportOptions, address: Address): Resolve
 
 /** Returns the options with all defaults filled in. `given` replaces `url`. Throws an `InvalidError` that names an invalid option. */
 export function resolveOptions(options: RedisTransportOptions, given?: Address): ResolvedRedisOptions {
+  checkPlain('redisTransport', options, names);
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   // The message does not contain the value, because it may be a secret.
   if (unknown !== undefined)

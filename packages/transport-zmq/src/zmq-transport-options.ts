@@ -1,4 +1,5 @@
 import { InvalidError, type NodeId, type NodeInfo } from '@paxakos/core/contracts';
+import { checkPlain } from '@paxakos/core/internal';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { cleanSetting } from '@paxakos/settings';
 import { isCurveKey, keyOf } from './curve-key-pair.ts';
@@ -153,6 +154,7 @@ export function checkOwnKey({ publicKey, peers }: CurveOptions, self: NodeId): v
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
 export function resolveOptions(options: ZmqTransportOptions): ResolvedZmqOptions {
+  checkPlain('zmqTransport', options, ['bind']);
   const bind = typeof options.bind === 'string' ? cleanEndpoint(options.bind) : options.bind;
   if (bind !== undefined && (typeof bind !== 'string' || !bindForm.test(bind))) {
     throw new InvalidError('bind', bind, 'pass an endpoint such as tcp://0.0.0.0:7000 or ipc:///run/app/a.sock');

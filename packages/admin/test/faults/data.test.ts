@@ -89,7 +89,7 @@ test('import: both routes name the line of each kind of mistake, and change noth
     ['{"key":"a","value":1e999}', /1e999, which would lose digits/],
     ['{"key":"a","value":{"$bytes":"not base64"}}', /valid base64/],
     ['{"key":"a","value":{"\\u005f_proto__":1}}', /__proto__/],
-    [`{"key":"a","value":"${'\\"'.repeat(600_000)}1234567890123456"}`, /up to 1 MiB/],
+    [`{"key":"a","value":"${'\\"'.repeat(600_000)}1234567890123456"}`, /up to 1,023 KiB/],
   ];
   for (const path of ['/api/map/check-import', '/api/map/import'])
     for (const [line, message] of mistakes) {

@@ -1,11 +1,11 @@
 import type { Codec } from '@paxakos/core/contracts';
-import { encodeWithin, isError, reasonOf, thrownText } from '@paxakos/core/internal';
+import { decodeWith, isError, reasonOf, thrownText } from '@paxakos/core/internal';
 import { thrownFields } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
 import type { MutationTrial } from './mutation-trial.ts';
-import { type QueryAnswer, resultBytesMax } from './query-messages.ts';
+import { encodeForQuery, type QueryAnswer, resultBytesMax } from './query-messages.ts';
 
 const textLengthMax = 1_000;
 
@@ -54,8 +54,8 @@ export class OwnQuery {
     const read = this.#read;
     let result: unknown;
     try {
-      // Decode a copy of the argument's bytes, because the query may change its argument, and a watch uses the same bytes again.
-      result = read(state as never, (argument && this.#codec.decode(argument.slice())) as never);
+      // Decode the argument for each run, because the query may change its argument, and a watch uses the same bytes again.
+      result = read(state as never, (argument && decodeWith(this.#codec, argument)) as never);
     } catch (thrown) {
       const cause = causeOf(thrown);
       return { ...failure('thrown', `has thrown: ${cause.message}`), cause };
@@ -74,7 +74,7 @@ export class OwnQuery {
       Promise.resolve(result).catch(() => {});
       return failure('result', 'returns a promise: make it synchronous, because entries change the state meanwhile');
     }
-    const value = encodeWithin(this.#codec, result, resultBytesMax);
+    const value = encodeForQuery(this.#codec, result, resultBytesMax);
     if (value !== undefined) return { type: 'result', value };
     return failure('result', 'returns too many bytes, because a result can be up to 1 MiB: return it in pages');
   }

@@ -29,8 +29,7 @@ type ResultOf<Query> = Query extends (state: never, argument: never) => infer Re
 /** The calls that read the application's state through the `queries` of a member definition. */
 export interface QueryCalls<Q = UnknownQueries> {
   /**
-   * Runs a query on a member, and resolves to a copy of its result. The argument may have 64 KiB and the result 1 MiB, as the codec encodes
-   * them.
+   * Runs a query on a member, and resolves to a copy of its result. The argument may have 63 KiB of bytes or of JSON, and the result 1 MiB.
    *
    * @throws `QueryError` (`PAXAKOS_QUERY`) if the query fails, and `InvalidError` (`PAXAKOS_INVALID`) if the member lacks it.
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no majority answers within 30 s.

@@ -1,5 +1,5 @@
 import { AppendError, InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import { encodeWithin, OpenCalls } from '@paxakos/core/internal';
+import { decodeWith, OpenCalls } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink } from '@paxakos/link';
@@ -11,6 +11,7 @@ import { QueryFetcher } from './batches/query-fetcher.ts';
 import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
 import {
   argumentBytesMax,
+  encodeForQuery,
   nameLengthMax,
   type QueryAnswer,
   type QueryMessage,
@@ -25,7 +26,7 @@ const isLacking = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_IN
  * lacks one of these, a reload is probably under way, and the call waits. Applications do not need this function.
  */
 export function queryCalls(link: ClusterLink, expected: readonly string[], isMember = false): QueryCalls {
-  const decoded = (value: Uint8Array | undefined): unknown => value && link.codec.decode(value);
+  const decoded = (value: Uint8Array | undefined): unknown => value && decodeWith(link.codec, value);
   const fetchers = {
     linearizable: new QueryFetcher(link, 'linearizable', isMember),
     stale: new QueryFetcher(link, 'stale', isMember),
@@ -55,7 +56,7 @@ export function queryCalls(link: ClusterLink, expected: readonly string[], isMem
     };
     return followRemote(next, [given, endOfCall(link)]);
   };
-  return new OpenCalls().limit('', { query, watch }, ['query']);
+  return new OpenCalls({ query: { callBytesMax: argumentBytesMax } }).limit('', { query, watch }, ['query']);
 }
 
 function signalIn(call: string, options: WatchQueryOptions, others: readonly string[]): AbortSignal | undefined {
@@ -71,9 +72,14 @@ function messageOf({ codec }: ClusterLink, name: string, given: unknown): QueryM
   if (typeof name !== 'string' || name === '' || name.length > nameLengthMax)
     throw new InvalidError('query: name', name, 'pass the name of one of the queries in defineMember()');
   if (given === undefined) return { name };
-  const argument = encodeWithin(codec, given, argumentBytesMax);
+  const argument = encodeForQuery(codec, given, argumentBytesMax);
   if (argument !== undefined) return { name, argument };
-  throw new InvalidError('query: argument', undefined, 'it can be up to 64 KiB', 'has too many bytes');
+  throw new InvalidError(
+    'query: argument',
+    undefined,
+    'it can be up to 63 KiB of bytes or of JSON',
+    'has too many bytes',
+  );
 }
 
 async function resultOf(name: string, asking: Promise<QueryAnswer>): Promise<Uint8Array | undefined> {

@@ -1,3 +1,5 @@
+import { isPlain } from '@paxakos/core/internal';
+
 /** True for an object with fields, but not for an array, a date or bytes. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Object.prototype.toString.call(value) === '[object Object]';
@@ -10,10 +12,7 @@ export function plainCopyOf(value: unknown, depth = 0): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (depth > depthMax) throw new RangeError('the value is nested too deeply');
   const isArray = Array.isArray(value);
-  const prototype: unknown = Object.getPrototypeOf(value);
-  // Do not copy an instance of a class. Avoid comparing with `Object.prototype`, because a plain object may come from another realm, as in a test
-  // runner.
-  if (!isArray && prototype !== null && Object.getPrototypeOf(prototype) !== null) return value;
+  if (!isArray && !isPlain(value)) return value;
   // These copies keep what a codec must refuse: symbol keys, holes, and the extra properties of an array.
   const copy = (isArray ? Object.assign(value.slice(), value) : { ...value }) as Record<string, unknown>;
   for (const key of Object.keys(copy))

@@ -35,14 +35,25 @@ export function exceedsAsJson(value: unknown, lengthMax: number): boolean {
   return meter.length > lengthMax && new Set(meter.enclosing).size === meter.enclosing.length;
 }
 
+/** Estimates the memory of a value's encoding: a character counts as one byte, and a number as eight. Reads the value only up to `bytesMax`. */
+export function roughBytesOf(value: unknown, bytesMax: number): number {
+  const meter = new JsonMeter(bytesMax);
+  try {
+    meter.add(value, 0);
+  } catch {
+    // A getter has thrown. The codec will meet that error too.
+  }
+  return Math.min(bytesMax, meter.length + 7 * meter.roughCount);
+}
+
 /** Computes a lower bound for the length of a value's JSON. Stops once the bound exceeds `lengthMax`, or the value is nested too deeply. */
 class JsonMeter {
   length = 0;
   /** The objects and arrays that enclose the value at which counting stopped. */
   readonly enclosing: object[] = [];
+  /** The numbers that count as one digit. */
+  roughCount = 0;
   readonly #lengthMax: number;
-  /** The greatest length that the numbers which count as one digit can have. */
-  #roughLength = 0;
 
   constructor(lengthMax: number) {
     this.#lengthMax = lengthMax;
@@ -61,8 +72,8 @@ class JsonMeter {
 
   /** Counting the digits of a number takes as long as encoding it. So a number counts as one digit, until the longest digits could reach the limit. */
   #lengthOf(number: number): number {
-    if (this.length + this.#roughLength > this.#lengthMax) return String(number).length;
-    this.#roughLength += numberLengthMax;
+    if (this.length + this.roughCount * numberLengthMax > this.#lengthMax) return String(number).length;
+    this.roughCount += 1;
     return 1;
   }
 

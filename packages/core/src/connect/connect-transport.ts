@@ -1,5 +1,5 @@
 import { InvalidError, type Transport, TransportError } from '../contracts/index.ts';
-import { reasonOf, splitAddress } from '../internal/index.ts';
+import { checkPlain, reasonOf, splitAddress } from '../internal/index.ts';
 import { namedMemoryTransport } from './named-memory-transport.ts';
 
 /** The options of `connectTransport`. */
@@ -37,6 +37,7 @@ export async function connectTransport(
   address: string | URL,
   options: ConnectTransportOptions = {},
 ): Promise<Transport> {
+  checkPlain('connectTransport', options, ['load']);
   const load = options.load ?? importPackage;
   if (typeof load !== 'function') throw new InvalidError('load', load, 'pass a function that imports a package');
   const { scheme, rest } = splitAddress(address, { option: 'address', remedy });

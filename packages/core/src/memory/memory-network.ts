@@ -1,6 +1,7 @@
 import type { NodeId, Transport } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { realTime } from '../platform/real-time.ts';
+import { checkPlain } from '../plugin-kit/check-names.ts';
 import { checkFaults, type LinkFaults, noFaults } from './link-faults.ts';
 import { type Link, MemoryHub, type MemoryNetworkOptions } from './memory-hub.ts';
 import { MemoryTransport } from './memory-transport.ts';
@@ -57,6 +58,7 @@ export interface MemoryNetwork {
  * ```
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
+  checkPlain('memoryNetwork', options);
   return new FaultyNetwork(options);
 }
 

@@ -1,6 +1,7 @@
 import type { LogRecord, RoundNum, RoundRange, Storage, StoredLog } from '../contracts/index.ts';
 import { InvalidError, StorageError } from '../contracts/index.ts';
 import { type CheckableSnapshot, snapshotCheck } from '../contracts/snapshot-check.ts';
+import { checkPlain } from '../plugin-kit/check-names.ts';
 import { ByteWriter } from '../plugin-kit/index.ts';
 
 /** The options of `volatileStorage`. */
@@ -19,6 +20,7 @@ export interface VolatileStorageOptions {
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if `retain` is not an integer of 0 or more.
  */
 export function volatileStorage(options: VolatileStorageOptions = {}): Storage {
+  checkPlain('volatileStorage', options, ['retain']);
   const { retain = 65_536 } = options;
   if (!Number.isSafeInteger(retain) || retain < 0)
     throw new InvalidError('retain', retain, 'pass a whole number of rounds, 0 or more');

@@ -6,7 +6,7 @@ import type {
   ReadOptions,
   StateReader,
 } from '../contracts/index.ts';
-import { OpenCalls, openCallsMax, openReadsMax } from '../internal/index.ts';
+import { OpenCalls, openBytesMax, openCallsMax, openReadsMax } from '../internal/index.ts';
 import { copyForCaller } from '../values/value-copy.ts';
 import { overheadBytes } from './append/append-order.ts';
 import type { NodeCore } from './node-core.ts';
@@ -26,8 +26,16 @@ const furtherAppendsMax = 16_384;
 export class ApplicationNode extends RunningNode {
   constructor(core: NodeCore, append: AppendFunction, read: ReadFunction) {
     super(core, append, read);
-    const waitingMax = Math.max(openCallsMax, Math.floor(core.options.tuning.queuedBytesMax / overheadBytes));
-    const openCalls = new OpenCalls({ append: waitingMax + furtherAppendsMax, read: openReadsMax });
+    const { queuedBytesMax, entryBytesMax } = core.options.tuning;
+    const waitingMax = Math.max(openCallsMax, Math.floor(queuedBytesMax / overheadBytes));
+    const openCalls = new OpenCalls({
+      append: {
+        callsMax: waitingMax + furtherAppendsMax,
+        bytesMax: queuedBytesMax + openBytesMax,
+        callBytesMax: entryBytesMax,
+      },
+      read: { callsMax: openReadsMax },
+    });
     openCalls.limit<RunningNode>('', this, ['append', 'read']);
   }
 

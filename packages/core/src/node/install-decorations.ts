@@ -10,7 +10,7 @@ import type {
 } from '../contracts/index.ts';
 import { DecorationAppendError, DecorationError, InvalidError, isPaxakosError } from '../contracts/index.ts';
 import { isAppendError } from '../plugin-kit/index.ts';
-import { copyForCaller } from '../values/value-copy.ts';
+import { copyOfArgument } from '../values/value-copy.ts';
 import { noOptions } from './append/append-options.ts';
 import type { LayerAppend } from './append/appends.ts';
 import { wrapperRoute } from './append/wrapper-route.ts';
@@ -107,7 +107,12 @@ export async function installDecorations(
     const aroundAppend: DecorationHost['aroundAppend'] = (wrap, { mayWait = false, skips } = {}) => {
       checkTime('aroundAppend()');
       const wrapper = wrap(append);
-      const through = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
+      const through = wrapped(
+        mayWait
+          ? (entry, options) => wrapper(copyOfArgument(entry, core.options.tuning.entryBytesMax), options)
+          : wrapper,
+        core,
+      );
       append = skips === undefined ? through : skipping(skips, append, through);
       wrappers = append;
       hasQueue = false;

@@ -1,6 +1,6 @@
 import type { RetryPolicy } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
-import { checkNames } from './check-names.ts';
+import { checkNames, checkPlain } from './check-names.ts';
 
 /** The options of `backoff`. */
 export interface BackoffOptions {
@@ -53,5 +53,6 @@ export function backoff(options: BackoffOptions = {}): RetryPolicy {
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  */
 export function indefinitely(options: Omit<BackoffOptions, 'elapsedMsMax'> = {}): RetryPolicy {
+  checkPlain('indefinitely', options);
   return backoff({ ...options, elapsedMsMax: Number.POSITIVE_INFINITY });
 }

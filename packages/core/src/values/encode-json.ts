@@ -3,8 +3,8 @@ import { BinaryBlocks, BlockReader, isBinaryForm, withBase64 } from '../bytes/bi
 import { isBytes } from '../bytes/is-bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 import { InvalidError } from '../contracts/index.ts';
+import { isPlain } from '../contracts/is-plain.ts';
 import { BytesMap } from './bytes-map.ts';
-import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
 import { insertUndefined, undefinedKey, withUndefinedListed } from './undefined-properties.ts';
 
@@ -136,6 +136,8 @@ export function escaped(value: unknown, path: Path, isState = false): unknown {
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path, isState) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path, isState) };
       if (isPlain(value)) return escapedObject(value, path, isState);
+      if (JSON.isRawJSON(value))
+        throw refused(value, path, 'it would be read back as another value; use a string', 'is raw JSON');
       throw refused(
         value,
         path,

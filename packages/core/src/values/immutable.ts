@@ -1,15 +1,10 @@
 import { isMarkedImmutable, markImmutable } from '../contracts/immutable-mark.ts';
+import { isPlain } from '../contracts/is-plain.ts';
 
 /** `isImmutable` marks an immutable object that contains at least this many values, so that later checks need not visit its content again. */
 const rememberedFrom = 64;
 /** `isImmutable` returns false for a value that is nested this deeply, so that it also ends for a circular value. */
 const depthMax = 500;
-
-/** Returns true for an object without a class, from any realm. */
-export function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null;
-}
 
 /**
  * Returns true if nothing in a value can change. `Object.isFrozen` is not enough, because `Object.freeze` does not protect bytes, a `Map`, private

@@ -5,6 +5,7 @@ import { encodeUtf8 } from '../bytes/utf8.ts';
 import { isMarkedBinary } from '../contracts/binary-mark.ts';
 import { InvalidError } from '../contracts/index.ts';
 import type { DividedPart } from '../contracts/internal-host.ts';
+import { isPlain } from '../contracts/is-plain.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
 import { BytesMap, viewsOf } from './bytes-map.ts';
 import {
@@ -18,7 +19,6 @@ import {
   stringified,
   type ValueForm,
 } from './encode-json.ts';
-import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
 
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */

@@ -1,5 +1,6 @@
 import { InvalidError } from '../contracts/index.ts';
-import { isImmutable, isPlain } from './immutable.ts';
+import { isPlain } from '../contracts/is-plain.ts';
+import { isImmutable } from './immutable.ts';
 import { mapReads, noteKeyRead } from './map-reads.ts';
 import { hashOf, pageOf, pagesFor } from './page-of.ts';
 import { partsOf } from './parts-of.ts';
@@ -19,8 +20,9 @@ let pagesOf: <V>(map: StateMap<V>) => Page<V>[];
  * A map for large states. `freeze` returns a copy that never changes, and takes a few microseconds at any size. A node can therefore
  * store and send the state while `apply` changes the map.
  *
- * The order of the entries is the same on every node, but has no other meaning. An iteration sees the map as it was when the
- * iteration began. The map makes its values read-only: to change one, set a new value. Bytes cannot be made read-only, so a
+ * The order of the entries is the same on every node and in every release. It is neither sorted nor the order of insertion, even if a small map
+ * looks sorted, so sort the keys for a listing. An iteration sees the map as it was when the iteration began.
+ * The map makes its values read-only: to change one, set a new value. Bytes cannot be made read-only, so a
  * node copies such values for each snapshot. A `BytesMap` avoids that.
  *
  * @example
@@ -185,7 +187,10 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   }
 }
 
-/** Yields the entries of the pages. The order does not depend on the order in which the entries were set. */
+/**
+ * Yields the entries of the pages. The order does not depend on the order in which the entries were set. It must never change: a handler may act on
+ * it, so members of different releases, and a replay of the log, would diverge.
+ */
 function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [string, V]> {
   for (const { entries } of pages) for (const key of [...entries.keys()].sort()) yield [key, entries.get(key) as V];
 }

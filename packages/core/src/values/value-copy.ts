@@ -1,7 +1,8 @@
 import { copyOfBytes, isBytes } from '../bytes/is-bytes.ts';
 import { isMarkedImmutable } from '../contracts/immutable-mark.ts';
+import { isPlain } from '../contracts/is-plain.ts';
 import { BytesMap } from './bytes-map.ts';
-import { isImmutable, isPlain } from './immutable.ts';
+import { isImmutable } from './immutable.ts';
 import { StateMap, withEmptyMutablePages } from './state-map.ts';
 
 /** In the work limit of `advance`, copying this many bytes counts as copying one value. */
@@ -177,11 +178,23 @@ const tooLarge = new WeakSet<object>();
  * more than 100,000 items is returned without a copy.
  */
 export function copyForCaller<Value>(value: Value): Value {
-  if (typeof value !== 'object' || value === null || tooLarge.has(value)) return value;
+  return copyWithin(value, callerValuesMax, tooLarge);
+}
+
+/**
+ * Copies an argument that is encoded only after a wait, so that the call stores the value of its moment. A value with more items than the
+ * call allows bytes is returned without a copy, because the call refuses it.
+ */
+export function copyOfArgument<Value>(value: Value, bytesMax: number): Value {
+  return copyWithin(value, bytesMax);
+}
+
+function copyWithin<Value>(value: Value, valuesMax: number, skipped?: WeakSet<object>): Value {
+  if (typeof value !== 'object' || value === null || skipped?.has(value)) return value;
   try {
     const copy = new ValueCopy(value, true);
-    if (copy.advance(callerValuesMax)) return copy.value as Value;
-    tooLarge.add(value);
+    if (copy.advance(valuesMax)) return copy.value as Value;
+    skipped?.add(value);
   } catch {
     // A getter or a proxy has thrown. The caller gets that error if it reads the property.
   }

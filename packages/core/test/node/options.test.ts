@@ -50,7 +50,7 @@ const misfits: readonly (readonly [name: string, value: unknown, said: RegExp])[
   ['flags', { heartbeats: 'no' }, /^flags is an object: .*true or false/],
   ['snapshotEveryBytes', 0, /^snapshotEveryBytes is 0: pass a number of bytes above 0/],
   ['snapshotEveryBytes', Number.NaN, /^snapshotEveryBytes is NaN/],
-  ['tuning', 5, /^tuning is 5: pass an object with any of retransmitMs/],
+  ['tuning', 5, /^tuning is 5: pass a plain object with any of retransmitMs/],
   ['tuning', { attemptMs: 0 }, /^tuning\.attemptMs is 0: pass a finite number of milliseconds above 0$/],
   ['tuning', { attemptMs: Number.POSITIVE_INFINITY }, /^tuning\.attemptMs is Infinity: pass a finite number/],
   ['tuning', { backoffMsMax: '5' }, /^tuning\.backoffMsMax is "5": pass a finite number/],
@@ -97,8 +97,8 @@ test('append, read and events: refuse unknown options and list the known ones', 
     /^append\.rety is 1: this option does not exist; the options are round, leadership, retry, signal, ordered, session$/,
   );
   await refused({ round: { form: 1 } }, /^append\.round\.form is 1: .*the options are from, to$/);
-  await refused({ round: 0 }, /^append\.round is 0: pass an object with any of from, to$/);
-  await refused(null, /^append is null: pass an object with any of round/);
+  await refused({ round: 0 }, /^append\.round is 0: pass a plain object with any of from, to$/);
+  await refused(null, /^append is null: pass a plain object with any of round/);
   await t.throwsAsync(
     node.read(() => 1, { consistency: 'stale', round: 1 } as never),
     {

@@ -17,7 +17,7 @@ test('checkNames: refuses unknown names, and values that are not objects', (t) =
   for (const options of [null, undefined, 7, 'table'])
     t.throws(() => checkNames('leaser', options, ['table', 'driftMax']), {
       code,
-      message: /^leaser is .*: pass an object with any of table, driftMax$/,
+      message: /^leaser is .*: pass a plain object with any of table, driftMax$/,
     });
 });
 

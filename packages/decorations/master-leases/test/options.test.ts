@@ -4,7 +4,7 @@ import test from 'ava';
 import { type MasterLeasesOptions, masterLeases } from '../src/index.ts';
 
 const wrong: readonly (readonly [options: unknown, message: RegExp])[] = [
-  [7, /^masterLeases is 7: pass an object with any of leaseMs/],
+  [7, /^masterLeases is 7: pass a plain object with any of leaseMs/],
   [null, /^masterLeases is null/],
   [{ leaseMs: 0 }, /^masterLeases\.leaseMs is 0: pass a number of milliseconds from 10/],
   [{ leaseMs: '1000' }, /^masterLeases\.leaseMs is "1000"/],

@@ -2,7 +2,7 @@ import type { Client } from '@paxakos/client';
 import type { QueryCalls } from '@paxakos/coordination';
 import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { isPaxakosError } from '@paxakos/core';
-import { KeptPlace } from '@paxakos/core/internal';
+import { checkPlain, KeptPlace } from '@paxakos/core/internal';
 import { ExpiredWaits } from './expired-waits.ts';
 import { type DefinedMember, entryTypesOf } from './member-definition.ts';
 import { versionsOf } from './member-versions.ts';
@@ -33,6 +33,7 @@ export async function memberCalls(
     calls = {
       ...queryCalls(link, Object.keys(definition.queries ?? {})),
       async append(entry, given = {}) {
+        checkPlain('append', given, ['signal', 'ordered']);
         const place = new KeptPlace();
         const options = place.options(given);
         // Retry if the member is too old for the entry. If the entry was committed, but skipped because of a version switch, it has used up its

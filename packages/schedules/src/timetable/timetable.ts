@@ -1,3 +1,4 @@
+import { epochMsOf } from '@paxakos/coordination/internal/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { Timetable } from '../ticks.ts';
@@ -10,7 +11,8 @@ const intervalMsMax = 366 * 24 * 3_600_000;
 /** The latest date that `run` accepts. A pause is stored as a range of time (`pauseSpan`) that ends in the year 9000, and must cover every date. */
 const dateMax = Date.UTC(8999, 11, 31);
 const expressionLengthMax = 255;
-const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date";
+const usualRemedy =
+  "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date, Instant or ZonedDateTime";
 
 /**
  * Returns the timetable for a cron expression, an interval or a date. Throws an `InvalidError` if the expression or the time zone is invalid, or
@@ -18,8 +20,8 @@ const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as 
  */
 export function timetableOf(expression: unknown, timeZone?: unknown): Timetable {
   if (timeZone !== undefined) checkZone('run.timeZone', timeZone);
-  // `instanceof` fails for a date from another realm, such as a test of Jest.
-  if (Object.prototype.toString.call(expression) === '[object Date]') return dateTimetable(expression as Date);
+  const date = epochMsOf(expression);
+  if (date !== undefined) return dateTimetable(date);
   if (typeof expression === 'number' && expression > 1e12 && expression <= dateMax)
     throw new InvalidError('run: the interval in ms', expression, 'to run once at this time, pass it as a Date');
   if (typeof expression === 'number')
@@ -47,8 +49,8 @@ function checkZone(option: string, timeZone: unknown): asserts timeZone is strin
   }
 }
 
-function dateTimetable(date: Date): Timetable {
-  const tick = date.getTime();
+function dateTimetable(tick: number): Timetable {
+  const date = new Date(tick);
   if (!(tick >= 0 && tick <= dateMax))
     throw new InvalidError('run: the date', String(date), 'pass a valid Date of the years 1970 to 8999');
   const count = (from: number, to: number): number => Number(from < tick && tick <= to);

@@ -1,14 +1,11 @@
 import { type AnyLogEntry, type AppendOptions, type Commit, showText } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import type { ClientAppendOptions, ClusterLink, EntryDescription } from '@paxakos/link';
-import { checkAppendOptions } from '@paxakos/link/internal';
+import { checkAppendOptions, entryBytesMax } from '@paxakos/link/internal';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy } from './dropped-fields.ts';
-
-/** `copyOf` copies only entries of up to this many bytes. A larger entry needs no copy, because the client refuses to send it anyway. */
-const entryBytesMax = 16 * 1024 * 1024;
 
 /**
  * Returns the `append` of a client that has a member definition. With each entry, it sends a description: the client's version, and the fields that

@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { binaryCodecOf, decodeWith, encodeWithin, longMsMax } from '@paxakos/core/internal';
+import { binaryCodecOf, copyOfArgument, decodeWith, encodeWithin, longMsMax } from '@paxakos/core/internal';
 import { checkedMs } from '@paxakos/core/plugin-kit';
 import { issuesText } from '@paxakos/schemas/internal';
 import { andThen } from '../../shared/and-then.ts';
@@ -65,10 +65,12 @@ export class MapFormat<Value> {
    * Returns the operation that sets a valid value. If the schema drops a field of the value, calls `readStored` to find out whether that field must
    * be stored anyway (see `DroppedValues`).
    */
-  set(key: string, value: unknown, expiry: Expiry, readStored?: ReadStored): CallOperation | Promise<CallOperation> {
+  set(key: string, given: unknown, expiry: Expiry, readStored?: ReadStored): CallOperation | Promise<CallOperation> {
     this.checkKey(key);
     const schema = this.#schema;
-    if (schema === undefined) return this.#operation(key, this.#encode(key, value), expiry);
+    if (schema === undefined) return this.#operation(key, this.#encode(key, given), expiry);
+    // Any run of the schema may turn out to be asynchronous.
+    const value = copyOfArgument(given, valueBytesMax);
     const accept = (result: SchemaResult<Value>): CallOperation | Promise<CallOperation> => {
       if (result.issues !== undefined)
         throw Object.assign(this.#refusal(key, 'is refused', issuesText(result.issues)), { issues: result.issues });
@@ -110,7 +112,8 @@ export class MapFormat<Value> {
       if (copy === value) throw error;
       bytes = encodeWithin(binaryCodecOf(this.#codec), copy, valueBytesMax);
     }
-    if (bytes === undefined) throw this.#refusal(key, 'has too many bytes', 'a value can be up to 1 MiB');
+    if (bytes === undefined)
+      throw this.#refusal(key, 'has too many bytes', 'a value can be up to 1,023 KiB of bytes or of JSON');
     return bytes;
   }
 

@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import type { WorkPauses } from '@paxakos/core/internal';
+import { CallCount } from '@paxakos/core/internal';
 import { checkNames, realTime } from '@paxakos/core/plugin-kit';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
@@ -52,6 +53,9 @@ export class TransactionRunner {
   #begun: TransactionCall[] = [];
   #endedAt = Number.NEGATIVE_INFINITY;
 
+  /** Counts the bytes of the open transactions, which are known only once their functions have run. */
+  readonly #drafts = new CallCount();
+
   constructor(store: MapStore, writer: ChangeWriter, pauses: WorkPauses, formats: readonly MapFormat<unknown>[]) {
     this.#store = store;
     this.#warn = warnOnce((reason) => store.warn(reason));
@@ -68,7 +72,10 @@ export class TransactionRunner {
     checkNames('transaction', options, ['signal']);
     const signal = checkedSignal('transaction', options.signal);
     let latest: MapTransaction | undefined;
+    let bytes = 0;
     const draft = (table: DraftView): Draft<Result> => {
+      const refusal = bytes === 0 ? this.#drafts.refusalOf('transaction') : undefined;
+      if (refusal !== undefined) throw refusal;
       // The callback reports a change that the function has tried after it returned. That fails the transaction only for the function's latest run,
       // because earlier runs were discarded.
       const recorded: MapTransaction = new MapTransaction(table, this.#warn, (error) => {
@@ -76,10 +83,18 @@ export class TransactionRunner {
       });
       latest = recorded;
       delete plan.fault;
-      return this.#draft(fn, recorded);
+      const drafted = this.#draft(fn, recorded);
+      this.#drafts.bytes += recorded.bytes - bytes;
+      bytes = recorded.bytes;
+      return drafted;
     };
     const plan: Plan<Result> = { draft, attemptsMax, signal };
-    return this.carryOut(plan);
+    const result = this.carryOut(plan);
+    const free = (): void => {
+      this.#drafts.bytes -= bytes;
+    };
+    result.then(free, free);
+    return result;
   }
 
   carryOut<Result>(plan: Plan<Result>): Promise<Result> {

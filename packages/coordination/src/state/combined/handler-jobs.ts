@@ -6,8 +6,9 @@ import {
   type RoundNum,
 } from '@paxakos/core/contracts';
 import { storesGroupedJob } from '../entries/grouped-job.ts';
-import { jobsVersion, kindsVersion, type MapOperation, wideLimitsVersion } from '../entries/map-entry.ts';
-import { dataBytesMax, failedPlan, type JobPlanner, jobPlanner } from '../jobs/job-plans.ts';
+import { jobsVersion, kindsVersion, type MapOperation } from '../entries/map-entry.ts';
+import { handlerPlanner } from '../jobs/handler-planner.ts';
+import { failedPlan, type JobPlanner } from '../jobs/job-plans.ts';
 import type { MapTable } from '../table/map-table.ts';
 import type { OwnState } from './own-state.ts';
 
@@ -22,9 +23,6 @@ export interface HandlerContext<Change = unknown> extends ApplyContext<Change>, 
  * or data.
  */
 export const invalidKind = 'paxakos/invalid';
-
-/** The limit of a job's data below format 10. Stored entries must keep their effect. */
-const narrowDataBytesMax = 16 * 1024;
 
 type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];
 
@@ -82,8 +80,7 @@ export class HandlerJobs {
       throw new InvalidError(name, undefined, 'call it before the handler returns', 'was called after its entry');
     this.calls.push(call);
     try {
-      const bytesMax = this.#maps.format < wideLimitsVersion ? narrowDataBytesMax : dataBytesMax;
-      const planner = jobPlanner((operation) => this.#operations.push(operation), undefined, bytesMax);
+      const planner = handlerPlanner(this.#maps.format, (operation) => this.#operations.push(operation));
       planner[name](kind, key, options);
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;

@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { writingJson } from '@paxakos/core/internal';
+import { isPlain, writingJson } from '@paxakos/core/internal';
 import { hasLostProperty } from '@paxakos/leaser/internal';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
@@ -12,7 +12,7 @@ const usePlainData = 'use only null, booleans, finite numbers, strings, arrays a
  * leaves out a property that is `undefined`, because that reads back the same. Bytes that are no JSON decode to `null`.
  */
 export const recipeCodec: Codec = {
-  encode: writingJson((value) => encoder.encode(textOf(value, []))),
+  encode: writingJson((value) => encoder.encode(textOf(value, [], false))),
   decode: (bytes): unknown => {
     try {
       return JSON.parse(decoder.decode(bytes));
@@ -22,29 +22,38 @@ export const recipeCodec: Codec = {
   },
 };
 
+/** Writes raw JSON as an object with the field `rawJSON`, as `recipeCodec` did in the entries below format 11. */
+export const rawAsObjectCodec: Codec = {
+  ...recipeCodec,
+  encode: writingJson((value) => encoder.encode(textOf(value, [], true))),
+};
+
 /** Returns the JSON of a value that `recipeCodec` has decoded, and to which the library may have added fields. Such a value needs no checks. */
 export const recipeTextOf = (value: unknown): string =>
-  hasNegativeZero(value) ? textOf(value, []) : JSON.stringify(value);
+  hasNegativeZero(value) ? textOf(value, [], false) : JSON.stringify(value);
 
 const hasNegativeZero = (value: unknown): boolean =>
   typeof value === 'object' && value !== null ? Object.values(value).some(hasNegativeZero) : Object.is(value, -0);
 
 type Path = (string | number)[];
 
-function textOf(value: unknown, path: Path): string {
+function textOf(value: unknown, path: Path, isRawAnObject: boolean): string {
   // Write -0 by hand, because `JSON.stringify` drops its sign, although `JSON.parse` would read it.
   if (Number.isFinite(value)) return Object.is(value, -0) ? '-0' : String(value);
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return JSON.stringify(value);
   if (typeof value !== 'object') throw refused(value, path, usePlainData);
-  if (!isPlain(value))
-    throw refused(value, path, `${usePlainData}, and no ${value.constructor?.name || 'instance of a class'}`);
+  const isRaw = JSON.isRawJSON(value);
+  if (isRaw ? !isRawAnObject : !Array.isArray(value) && !isPlain(value)) {
+    const kind = isRaw ? 'raw JSON' : value.constructor?.name || 'instance of a class';
+    throw refused(value, path, `${usePlainData}, and no ${kind}`);
+  }
   if (path.length >= depthMax)
     throw refused(value, path.slice(0, 16), `it must not be circular, or nested deeper than ${depthMax} levels`);
   if (hasLostProperty(value))
     throw refused(value, path, 'JSON keeps neither symbol keys nor the extra properties of an array: remove them');
   const inner = (item: unknown, step: string | number): string => {
     path.push(step);
-    const text = textOf(item, path);
+    const text = textOf(item, path, isRawAnObject);
     path.pop();
     return text;
   };
@@ -55,12 +64,6 @@ function textOf(value: unknown, path: Path): string {
     if (item !== undefined) text += `${text && ','}${JSON.stringify(key)}:${inner(item, key)}`;
   }
   return `{${text}}`;
-}
-
-/** Returns true for an array or a plain object, even if it comes from another realm, for example in a test runner. */
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 function refused(value: unknown, path: Path, remedy: string): InvalidError {

@@ -1,20 +1,23 @@
 // Planning a job sets one key without reading it, and cancelling deletes that key. So neither call can conflict with a run of the job, and neither
 // needs the cluster's time.
-import { type Clock, InvalidError } from '@paxakos/core/contracts';
+
+import { type Clock, type Codec, InvalidError } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { valueBytesMax } from '../entries/is-transaction.ts';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
 import { recipeCodec } from '../entries/recipe-codec.ts';
 import { refusalOfDate } from './date-doubts.ts';
+import { epochMsOf, type PointInTime } from './point-in-time.ts';
 
 /** The options of `plan`. */
 export interface PlanOptions<Data = unknown> {
   /**
-   * The job does not run before this date, which lies in the years 1970 to 8999.
+   * The job does not run before this date, which lies in the years 1970 to 8999. The handler of a member module can pass a value of Temporal only
+   * once the cluster writes format 11.
    * @defaultValue at once
    */
-  readonly at?: Date | undefined;
+  readonly at?: PointInTime | undefined;
   /** The job receives a copy. It must be plain JSON of at most 1,008 KiB. */
   readonly data?: Data;
   /**
@@ -110,13 +113,14 @@ export function jobPlanner(
   write: (operation: MapOperation) => void,
   origin?: PlanOrigin,
   bytesMax: number = dataBytesMax,
+  codec: Codec = recipeCodec,
 ): JobPlanner {
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
       const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
       const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
-      write(operationOf(id, withData(plan, data, bytesMax)));
+      write(operationOf(id, withData(plan, data, bytesMax, codec), codec));
     },
     cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
   };
@@ -127,10 +131,10 @@ export function failedPlan(kind: string, key: string, error: string): MapOperati
   return operationOf(jobIdOf('plan', kind, key), { format: 1, error: error.slice(0, 200) });
 }
 
-const operationOf = (key: string, plan: JobPlan): MapOperation => ({
+const operationOf = (key: string, plan: JobPlan, codec = recipeCodec): MapOperation => ({
   map: jobsMap,
   key,
-  value: recipeCodec.encode(plan),
+  value: codec.encode(plan),
 });
 
 /** Returns a plan that still lacks its data. Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
@@ -141,33 +145,39 @@ export function checkedPlan(
   clock?: Clock,
   trace?: string,
 ): JobPlan {
-  // A `Date` would pass as empty options, and the job would run at once.
-  if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
   checkNames('plan', options, ['at', 'data', 'group', ...others]);
-  const { at, group } = options;
+  const { at: given, group } = options;
   if (group !== undefined) checkedJobName('plan.group', group);
-  if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax)) {
-    const problem = isDate(at) ? `is ${at.toJSON() ?? 'an invalid Date'}` : undefined;
-    throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999', problem);
+  const at = epochMsOf(given);
+  if (given !== undefined && !(at !== undefined && at >= 0 && at < dateMsMax)) {
+    const problem = at === undefined ? undefined : `is ${new Date(at).toJSON() ?? 'an invalid Date'}`;
+    throw new InvalidError(
+      'plan.at',
+      given,
+      'pass a valid Date, Instant or ZonedDateTime in the years 1970 to 8999',
+      problem,
+    );
   }
   const now = clock && Math.floor(clock.wallNow?.() ?? Date.now());
   // A handler has no clock, and its stored entries must keep their effect. So the worker refuses such a date of a handler's job.
-  const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at?.getTime(), now);
+  const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at, now);
   if (refusal !== undefined) throw refusal;
   // `data` keeps its position among the fields, because all members must store the same bytes for the job of a handler.
-  if (group === undefined) return { format: 1, at: at?.getTime(), data: undefined, by, trace };
-  return { format: 2, group, plannedAt: now, at: at?.getTime(), data: undefined, by, trace };
+  if (group === undefined) return { format: 1, at, data: undefined, by, trace };
+  return { format: 2, group, plannedAt: now, at, data: undefined, by, trace };
 }
 
 /** Completes the result of `checkedPlan`. Throws an `InvalidError` if the data is no plain JSON, or too large. */
-export function withData(plan: JobPlan, data: unknown, bytesMax: number = dataBytesMax): JobPlan {
+export function withData(
+  plan: JobPlan,
+  data: unknown,
+  bytesMax: number = dataBytesMax,
+  codec: Codec = recipeCodec,
+): JobPlan {
   // Encode `data` inside an object, so that an error of the codec names the option `data`.
-  if (data !== undefined && !encodeWithin(recipeCodec, { data }, bytesMax + '{"data":}'.length)) {
+  if (data !== undefined && !encodeWithin(codec, { data }, bytesMax + '{"data":}'.length)) {
     const remedy = `pass up to ${bytesMax / 1024} KiB, or store the data elsewhere and pass a reference`;
     throw new InvalidError('plan.data', undefined, remedy, 'is too large');
   }
   return Object.assign(plan, { data });
 }
-
-/** Returns true for a `Date`. It avoids `instanceof`, because the date may come from another realm, or from fake timers. */
-const isDate = (value: unknown): boolean => Object.prototype.toString.call(value) === '[object Date]';

@@ -313,7 +313,7 @@ const rules: { readonly [Name in keyof Given]-?: Rule } = {
     fits: (value) => value === false || storages.fits(value),
   },
   voter: {
-    remedy: 'pass an object with any of contemplateCandidate, contemplateProposal, observeCommit',
+    remedy: 'pass a plain object with any of contemplateCandidate, contemplateProposal, observeCommit',
     fits: isObject,
   },
   clock: clocks,
@@ -341,7 +341,7 @@ const rules: { readonly [Name in keyof Given]-?: Rule } = {
     remedy: 'pass a number of bytes above 0',
     fits: (value) => typeof value === 'number' && value > 0,
   },
-  tuning: { remedy: `pass an object with any of ${Object.keys(defaultTuning).join(', ')}`, fits: isObject },
+  tuning: { remedy: `pass a plain object with any of ${Object.keys(defaultTuning).join(', ')}`, fits: isObject },
 };
 
 function checkOption(name: string, value: unknown): void {

@@ -33,5 +33,6 @@ export function hasLostProperty(value: object): boolean {
  */
 export function isKeptWhole(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return true;
+  if (JSON.isRawJSON(value)) return false;
   return !hasLostProperty(value) && !Object.hasOwn(value, '__proto__') && Object.values(value).every(isKeptWhole);
 }

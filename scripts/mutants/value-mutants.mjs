@@ -1,0 +1,33 @@
+// Bugs that store another value than the caller has given. Each group names the tests that must find them.
+import { mutantsOf } from './mutants-of.mjs';
+
+const values = ['paxakos', 'given-values'];
+
+export const valueMutants = [
+  ...mutantsOf(
+    'packages/coordination/src/maps/calls/map-format.ts',
+    [['a set stores a later value', 'copyOfArgument(given, valueBytesMax)', 'given']],
+    values,
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/jobs/job-calls.ts',
+    [['a plan stores later data', 'copyOfArgument(options.data, dataBytesMax)', 'options.data']],
+    values,
+  ),
+  ...mutantsOf(
+    'packages/core/src/contracts/is-plain.ts',
+    [['raw JSON is stored as another value', '!JSON.isRawJSON(value)', 'true']],
+    values,
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/state/jobs/handler-planner.ts',
+    [
+      [
+        'the stored plan of a handler changes its effect',
+        'format >= commonRulesVersion',
+        'format >= wideLimitsVersion',
+      ],
+    ],
+    ['coordination', 'handler-planner'],
+  ),
+];
