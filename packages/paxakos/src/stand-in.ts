@@ -109,7 +109,7 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
     node,
     isSole: isSole(),
     isJustRestored,
-    content: known instanceof Error || !isSole() ? known : (latest ?? known),
+    content: Error.isError(known) || !isSole() ? known : (latest ?? known),
   };
 }
 

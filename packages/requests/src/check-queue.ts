@@ -95,9 +95,8 @@ export class CheckQueue {
     return new Promise((resolve, reject) => {
       const waiting: Waiting = { since: this.#parts?.clock.now() ?? 0, awaited, proceed: undefined };
       const key = name ?? waiting;
-      const sequence = this.#sequences.get(key) ?? new Sequence();
+      const sequence = this.#sequences.getOrInsertComputed(key, () => new Sequence());
       sequence.all.add(waiting);
-      this.#sequences.set(key, sequence);
       this.#watch?.start();
       const leave = (): boolean => {
         for (const unwatch of unwatches) unwatch();

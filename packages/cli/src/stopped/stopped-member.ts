@@ -125,6 +125,6 @@ function noCluster(directory: string): CommandError {
 /** Adds the advice to pass `--member` to a snapshot error. The storage has verified the checksums, so the cause is missing code, not damage. */
 function withModuleAdvice(error: unknown, directory: string): unknown {
   if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) return error;
-  const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
+  const cause = Error.isError(error.cause) ? `: ${error.cause.message}` : '';
   return refusal(`the snapshot in ${directory} needs other code (${error.message}${cause}): ${passModule}`, error);
 }

@@ -102,10 +102,9 @@ export class WatchSweeper {
         const problem = `cannot be watched, because the member has ${groupsMax} different watches: end some, or combine them`;
         return { type: 'failure', reason: 'limit', problem };
       }
-      const group = this.#groups.get(key) ?? { key, run, waiters: new Set() };
+      const group = this.#groups.getOrInsertComputed(key, () => ({ key, run, waiters: new Set() }));
       waiter.since = this.#host.node.round;
       group.waiters.add(waiter);
-      this.#groups.set(key, group);
       this.#due.add(group);
       this.#unlisten ??= this.#host.node.on('apply', ({ entry }) => this.#onApply(entry?.type));
       this.#timer.arm();

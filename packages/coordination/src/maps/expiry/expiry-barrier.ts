@@ -1,6 +1,7 @@
-import { AbortedError, AppendError } from '@paxakos/core/contracts';
+import { AppendError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
-import { pause, unlessAborted } from '@paxakos/core/plugin-kit';
+import { abortable } from '@paxakos/core/internal';
+import { pause } from '@paxakos/core/plugin-kit';
 import type { ClientService } from '@paxakos/link';
 import { untilReady } from '@paxakos/link/internal';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
@@ -191,6 +192,3 @@ export class ExpiryBarrier {
     return this.#time.isUsed ? this.#time.now() : undefined;
   }
 }
-
-const abortable = (shared: Promise<void>, signal: AbortSignal | undefined): Promise<void> =>
-  unlessAborted(shared, signal, (reason) => new AbortedError('none', reason));

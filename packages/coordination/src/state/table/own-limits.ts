@@ -48,12 +48,11 @@ export class OwnLimits {
     for (const [at, operation] of operations.entries()) {
       const { map, key, value } = operation;
       if (!this.#limits.has(map)) continue;
-      const growth = growths.get(map) ?? { keys: 0, bytes: 0, first: at + 1 };
+      const growth = growths.getOrInsert(map, { keys: 0, bytes: 0, first: at + 1 });
       const former = this.#itemsOf(map)?.recordOf(key);
       growth.keys += Number(value !== undefined) - Number(former !== undefined);
       if (value !== undefined) growth.bytes += bytesOf(operation);
       if (former !== undefined) growth.bytes -= bytesOf({ map, key }) + former.valueBytes;
-      growths.set(map, growth);
     }
     for (const [map, { keys, bytes, first }] of growths) {
       const [limits, items] = [this.#limits.get(map) as MapLimits, this.#itemsOf(map)];

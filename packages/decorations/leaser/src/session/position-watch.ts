@@ -87,11 +87,10 @@ export class PositionWatch {
   #enqueue(table: LeaseTable, name: string, watched: WatchedClaim): boolean {
     const position = table.placeOf(name, watched.claim);
     if (position === 0) return true;
-    const queue = this.#queues.get(name) ?? [];
+    const queue = this.#queues.getOrInsert(name, []);
     const isLast = position > (queue.at(-1)?.positions.get(name) ?? 0);
     watched.positions.set(name, position);
     queue.push(watched);
-    this.#queues.set(name, queue);
     return isLast;
   }
 
