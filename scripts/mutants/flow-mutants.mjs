@@ -9,7 +9,7 @@ export const flowMutants = [
   ...of(
     'core/src/internal/open-calls',
     [
-      ['H132 open calls have no limit', 'count.open >= count.max', 'count.open < 0'],
+      ['H132 open calls have no limit', 'this.open < this.#callsMax', 'this.open >= 0'],
       ['H132 a failed call stays counted', 'this.#leave();\n    throw error;', 'throw error;'],
     ],
     ['core', 'open-calls'],

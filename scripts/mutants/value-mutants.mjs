@@ -6,24 +6,24 @@ const values = ['paxakos', 'given-values'];
 export const valueMutants = [
   ...mutantsOf(
     'packages/coordination/src/maps/calls/map-format.ts',
-    [['a set stores a later value', 'copyOfArgument(given, valueBytesMax)', 'given']],
+    [['H136 a set stores a later value', 'copyOfArgument(given, valueBytesMax)', 'given']],
     values,
   ),
   ...mutantsOf(
     'packages/schedules/src/jobs/job-calls.ts',
-    [['a plan stores later data', 'copyOfArgument(options.data, dataBytesMax)', 'options.data']],
+    [['H136 a plan stores later data', 'copyOfArgument(options.data, dataBytesMax)', 'options.data']],
     values,
   ),
   ...mutantsOf(
     'packages/core/src/contracts/is-plain.ts',
-    [['raw JSON is stored as another value', '!JSON.isRawJSON(value)', 'true']],
+    [['H136 raw JSON is stored as another value', '!JSON.isRawJSON(value)', 'true']],
     values,
   ),
   ...mutantsOf(
     'packages/coordination/src/state/jobs/handler-planner.ts',
     [
       [
-        'the stored plan of a handler changes its effect',
+        'H112 the stored plan of a handler changes its effect',
         'format >= commonRulesVersion',
         'format >= wideLimitsVersion',
       ],

@@ -12,7 +12,7 @@ function read(path) {
 }
 
 test('each hazard has a row, each listed test exists, and at least 65 hazards are covered', (t) => {
-  t.deepEqual(hazardProblems(read('docs/hazards.md'), { last: 135, least: 65 }, read), []);
+  t.deepEqual(hazardProblems(read('docs/hazards.md'), { last: 136, least: 65 }, read), []);
 });
 
 const suite = `import test from 'ava';

@@ -63,7 +63,7 @@ export const member = defineMember({
     mutating: (bank, id: string) => bank.add(id, 1),
     promising: () => Promise.reject(new Error('late')),
     unstorable: (bank) => bank,
-    huge: () => 'x'.repeat(2 ** 20),
+    huge: () => 'x'.repeat(2 ** 21),
   },
 });
 

@@ -32,7 +32,7 @@ async function startCaller(entrance: string) {
 }
 
 for (const entrance of ['node', 'client']) {
-  test(`${entrance}: set and plan store the value of their moment, although a schema is asynchronous`, async (t) => {
+  test(`H136: ${entrance}: set and plan store the value of their moment, although a schema is asynchronous`, async (t) => {
     const { clock, caller } = await startCaller(entrance);
     const bytes = new Uint8Array(1);
     const list = Array.from({ length: 150_000 }, () => 0);
@@ -58,7 +58,7 @@ for (const entrance of ['node', 'client']) {
         t.is((await clock.run<Untyped>(caller.schedules.job(kind, `${number}`))).data[0], number, kind);
   });
 
-  test(`${entrance}: a plan of a job's own run stores the data of its moment`, async (t) => {
+  test(`H136: ${entrance}: a plan of a job's own run stores the data of its moment`, async (t) => {
     const { clock, caller } = await startCaller(entrance);
     const at = new Date('8000-01-01');
     let isDone = false;
@@ -75,7 +75,7 @@ for (const entrance of ['node', 'client']) {
     t.like(await clock.run(caller.schedules.job('plain', 'k')), { data: [1] });
   });
 
-  test(`${entrance}: raw JSON is refused, like a bigint`, async (t) => {
+  test(`H136: ${entrance}: raw JSON is refused, like a bigint`, async (t) => {
     const { clock, caller } = await startCaller(entrance);
     const value = { id: JSON.rawJSON('1234567890123456789') };
     const calls = {

@@ -145,9 +145,9 @@ test('startNode: rejects unknown features, invalid values and missing options', 
     /^state has no handlers for lease\/take, /,
   );
   await refused(t, { locks: { durationMs: 0 } }, /^locks\.durationMs is 0: /);
-  await refused(t, { features: null }, /^features is null: pass an object/);
+  await refused(t, { features: null }, /^features is null: pass a plain object/);
   await refused(t, { lock: true }, /^options\.lock is true: this option does not exist/);
-  await refused(t, { locks: 'on' }, /^locks is "on": pass an object/);
+  await refused(t, { locks: 'on' }, /^locks is "on": pass a plain object/);
   await refused(t, { locks: false, elections: true }, /^locks is false: elections need locks; leave this option out/);
   await refused(t, { elections: {} }, /^elections is an object: pass true or false/);
   await refused(t, { maps: true }, /^maps is true: pass the names of the maps/);

@@ -14,7 +14,7 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['expression', [new Date(Number.NaN), new Date(-1), new Date('9000-01-01')], /the date.*valid Date/],
   ['expression', [Date.parse('2030-01-01'), '2030-01-01T00:00:00Z'], /a Date/],
   ['job', [undefined, {}], /the job.*pass a function/],
-  ['options', [null, 5], /pass an object/],
+  ['options', [null, 5], /pass a plain object/],
   ['options', [{ timezone: 'UTC' }], /does not exist.*timeZone/],
   ['options', [{ timeZone: 'Mars/Olympus' }, { timeZone: '' }, { timeZone: 1 }], /timeZone.*IANA/],
   ['options', [{ missed: 'first' }, { overlap: true }, { interrupted: null }, { failed: true }], /pass one of '/],

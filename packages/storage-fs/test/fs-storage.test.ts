@@ -14,7 +14,7 @@ test('fsStorage: the error for an invalid option names the option, its value and
     [{ directory: 'a', segmentBytes: 100 }, /segmentBytes is 100: pass a whole number of bytes, 4096 or more/],
     [{ directory: 'a', segmentBytes: 1.5e9 + 0.5 }, /segmentBytes/],
     [{ directory: 'a', retain: 0 }, /retain is 0: pass a plain object with any of entries, bytes/],
-    [{ directory: 'a', retain: null }, /retain is null: pass an object/],
+    [{ directory: 'a', retain: null }, /retain is null: pass a plain object/],
     [{ directory: 'a', retain: { rounds: 0 } }, /retain.rounds is 0: this option does not exist/],
     [{ directory: 'a', retain: { entries: -1 } }, /retain.entries is -1: /],
     [{ directory: 'a', retain: { bytes: Number.NaN } }, /retain.bytes is NaN: /],

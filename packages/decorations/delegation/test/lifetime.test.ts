@@ -355,7 +355,7 @@ test('delegation: answerMs can depend on the state, and an invalid value leaves 
 
 test('delegation: throws if an option is unknown or invalid', (t) => {
   const refused: readonly [unknown, RegExp][] = [
-    [null, /^delegation is null: pass an object/],
+    [null, /^delegation is null: pass a plain object/],
     [{ answer: 5 }, /^delegation.answer is 5: this option does not exist/],
     [{ delegatee: 'a' }, /^delegation\.delegatee is "a": pass a function/],
     [{ answerMs: 0 }, /^delegation\.answerMs is 0: pass a number of milliseconds/],

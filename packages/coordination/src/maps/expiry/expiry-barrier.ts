@@ -1,7 +1,6 @@
-import { AppendError } from '@paxakos/core/contracts';
+import { AbortedError, AppendError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
-import { abortable } from '@paxakos/core/internal';
-import { pause } from '@paxakos/core/plugin-kit';
+import { pause, unlessAborted } from '@paxakos/core/plugin-kit';
 import type { ClientService } from '@paxakos/link';
 import { untilReady } from '@paxakos/link/internal';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
@@ -192,3 +191,6 @@ export class ExpiryBarrier {
     return this.#time.isUsed ? this.#time.now() : undefined;
   }
 }
+
+const abortable = (shared: Promise<void>, signal: AbortSignal | undefined): Promise<void> =>
+  unlessAborted(shared, signal, (reason) => new AbortedError('none', reason));
