@@ -22,7 +22,7 @@ export const cacheMutants = [
       ],
       ['H125 a stale read fills the cache for linearizable ones', ' || (isLinearizable && !item.isLinearizable)', ''],
       ['H125 an untracked answer is cached', "if (tracking === 'none') return answer;", ''],
-      ['H125 items outlive an invalidation of all keys', 'item.askedAt >= this.#clearedAt && ', ''],
+      ['H125 items outlive an invalidation of all keys', 'item.askedAt < this.#clearedAt || ', ''],
       ['H125 items outlive their feed', '    this.#items = new CachedItems();\n    this.#clear();\n', ''],
       ['H125 a feed that is full of short invalidations goes unnoticed', '++backlog === backlogMax', '++backlog < 0'],
       ['H125 a feed that is full of long invalidations goes unnoticed', 'bytes.length >= backlogBytesMax || ', ''],

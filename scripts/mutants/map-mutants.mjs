@@ -6,6 +6,7 @@ const state = 'packages/coordination/src/state';
 const table = ['coordination', 'map-table', 'golden/golden'];
 const changes = ['coordination', 'map-changes'];
 const watches = ['coordination', 'campaigns/map-watches'];
+const rule = ['coordination', 'expiry-rule'];
 const expiry = ['coordination', 'map-expiry'];
 const restore = ['coordination', 'restore'];
 
@@ -34,7 +35,7 @@ const ofChanges = [
         'const version = this.#version + 1;',
         'const version = this.#version + Number(value !== undefined);',
       ],
-      ['P16 maps hold any number of keys', "if (!this.#fitsQuotas(operations)) return { type: 'full' };", ''],
+      ['P16 maps hold any number of keys', "if (!this.fitsQuotas(operations)) return { type: 'full' };", ''],
       [
         'P12 an expiry deletes a key that was set again',
         'if ((record?.lifetime?.since ?? record?.version) === version) this.#change({ map, key });',
@@ -65,17 +66,17 @@ const ofChanges = [
     table,
   ),
   ...mutantsOf(
-    `${maps}/member/local-map-store.ts`,
+    `${maps}/expiry/watched-maps.ts`,
     [
       [
         'H113 a long deletion outruns the watches of other members',
-        'members.all.length > 1 ||',
-        'members.all.length < 1 ||',
+        ' || ofPeers.maps.has(map)',
+        '',
       ],
       [
         'H113 a long deletion outruns the watches of a sole member',
-        'this.feed.isWatched(map)',
-        'this.feed.isWatched(map.repeat(2))',
+        'this.#feed.isWatched(map)',
+        'this.#feed.isWatched(map.repeat(2))',
       ],
     ],
     ['coordination', 'map-ranges'],
@@ -202,12 +203,8 @@ const ofExpiry = [
   ...mutantsOf(
     `${maps}/expiry/expiry-barrier.ts`,
     [
-      [
-        'H24 the first read after a downtime sees an expired key',
-        '    return this.#admits(table, sparedMs);',
-        '    return true;',
-      ],
-      ['H25 a read waits for the keys that expire during its wait', 'Math.min(waitedMs, sparedMsMax)', '0'],
+      ['H24 the first read after a downtime sees an expired key', 'lifetimes.screen = overdue;', ''],
+      ['H25 a read waits for the keys that expire during its wait', 'graceMs + sparedMs', 'graceMs'],
       ['H24 the first change after a downtime sees an expired key', 'if (isBehind) return', 'if (false) return'],
       ['H24 a key gets its deadline from the slowest clock', 'this.#time.now()?.ceiling', 'this.#time.now()?.reached'],
     ],
@@ -216,10 +213,34 @@ const ofExpiry = [
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
     [
-      ['H24 the fastest clock expires a key', 'this.#time.now()?.reached', 'this.#time.now()?.ceiling'],
-      ['H25 a follower that deletes expired keys stays late', "status === 'following' && this.#hasTakenOver", 'false'],
+      ['H24 the fastest clock expires a key', 'time.now()?.reached', 'time.now()?.ceiling'],
+      ['H24 a member that lacks the time shows an expired key', '?? Number.POSITIVE_INFINITY) :', '?? undefined) :'],
     ],
     dates,
+  ),
+  ...mutantsOf(
+    `${maps}/expiry/overdue-keys.ts`,
+    [
+      ['H24 an old poll of the clocks expires a new key', 'lifetime.since <= moment.provenUpTo', 'true'],
+      ['H24 a key is shown long after its deadline', 'graceMs = 300', 'graceMs = 900'],
+    ],
+    rule,
+  ),
+  ...mutantsOf(
+    `${maps}/expiry/touched-keys.ts`,
+    [
+      ['H24 an increment continues an overdue key', "if (step?.kind === 'increment') table.lifetimeOf(step);", ''],
+      ['H24 a key keeps a deadline that has passed', 'if (each.keepTtl) table', 'if (false) table'],
+      ['H24 a condition sees an overdue key', 'undefined) table.lifetimeOf(each);', 'undefined) continue;'],
+      ['H24 a condition on a range sees an overdue key', 'else table.isRangeAsRead(each);', ''],
+      ['H24 expired keys keep a map full', 'table.ownLimits.firstExcess(operations) === undefined && ', ''],
+    ],
+    rule,
+  ),
+  ...mutantsOf(
+    `${maps}/cache/read-cache.ts`,
+    [['H24 a cached key outlives a suspension', ' && this.#wallNow() < item.wallUntil', '']],
+    ['paxakos', 'read-cache'],
   ),
   ...mutantsOf(
     `${maps}/remote/remote-map-store.ts`,
@@ -244,12 +265,12 @@ const ofExpiry = [
   ),
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [['H24 a key expires early', 'this.#due.take(now - lateMs, ', 'this.#due.take(now - lateMs + 500, ']],
+    [['H24 a key expires early', 'const here = this.#time.monotonicNow();', 'const here = this.#time.monotonicNow() + 500;']],
     ['coordination', 'campaigns/expiry'],
   ),
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [['H25 a restart resets the time to live', 'inLog - lateMs, countMax', '0, countMax']],
+    [['H25 a restart resets the time to live', 'const inLog = elapsedMs + ', 'const inLog = 0 * ']],
     expiry,
   ),
   ...mutantsOf(

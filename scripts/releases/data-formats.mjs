@@ -50,7 +50,7 @@ export async function writeFormats() {
   return running;
 }
 
-/** Resolves to the data of each job, in the order of their runs. */
+/** Resolves to the key and the data of each run, by key. */
 async function runUploads({ schedules }) {
   const runs = [];
   const leaving = new AbortController();
@@ -58,7 +58,7 @@ async function runUploads({ schedules }) {
   while ((await schedules.jobs('upload')).length > 0) await sleep(10);
   leaving.abort();
   await handling;
-  return runs;
+  return runs.sort(([one], [other]) => one.localeCompare(other));
 }
 
 /** Member c stays down. What a and b have stored about its formats must not make it look too old. */

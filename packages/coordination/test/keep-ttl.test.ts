@@ -5,13 +5,13 @@ import { pluginMap } from '../src/maps/plugin-map.ts';
 import { mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers)) {
-  test(`keepTtl: a rate limit of 5 in 2 s permits 20 requests at 2 a second, on a ${user}`, async (t) => {
+  test(`keepTtl: a rate limit of 5 in 2 s permits 20 requests that are 460 ms apart, on a ${user}`, async (t) => {
     const cluster = await startedCluster();
     const { stock } = await mapsOf(cluster);
     const counts: number[] = [];
     for (let request = 0; request < 20; request += 1) {
       counts.push(await cluster.clock.run(stock.increment('ip', 1, { ttlMs: 2_000, keepTtl: true })));
-      await cluster.clock.pass(500);
+      await cluster.clock.pass(460);
     }
     t.deepEqual(counts, Array.from({ length: 4 }, () => [1, 2, 3, 4, 5]).flat());
   });

@@ -5,7 +5,7 @@ import { feedRegistryOf, type InvalidationFeed } from '@paxakos/coordination/int
 import { memoryNetwork } from '@paxakos/core/memory';
 import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { connect, type MapReadOptions, startNode } from '../src/index.ts';
+import { type Clock, connect, type MapReadOptions, startNode, systemClock } from '../src/index.ts';
 
 const stale = { consistency: 'stale' } as const;
 
@@ -29,9 +29,9 @@ class ArrayFeed implements InvalidationFeed {
   }
 }
 
-async function start(t: ExecutionContext, members = ['a']) {
+async function start(t: ExecutionContext, members = ['a'], clock: Clock = systemClock) {
   const network = memoryNetwork();
-  const partsOf = (id: string) => ({ id, transport: network.transport(id), maps: { m: true }, logger: false }) as const;
+  const partsOf = (id: string) => ({ id, clock, transport: network.transport(id), maps: { m: true }, logger: false }) as const;
   const startMember = async (id: string) => {
     const node = await startNode({ ...partsOf(id), members, storage: false, features: { catchUp: false } });
     t.teardown(() => node.stop());
@@ -80,6 +80,27 @@ test('H125 read cache: an answer that an invalidation has overtaken is not used 
     ],
   );
 });
+
+for (const [pause, monotonicShare] of [
+  ['its process', 1],
+  ['its machine', 0],
+] as const)
+  for (const call of ['get', 'getMany'] as const)
+    test(`H24 read cache: ${call} returns no key that has expired while ${pause} was suspended`, async (t) => {
+      let pausedMs = 0;
+      const clock = {
+        now: () => systemClock.now() + monotonicShare * pausedMs,
+        wallNow: () => Date.now() + pausedMs,
+        after: systemClock.after,
+      };
+      const { client, read } = await start(t, ['a'], clock);
+      const { m } = client.maps;
+      const valueOf = async () => (call === 'get' ? await m.get('code') : (await m.getMany(['code']))[0])?.value;
+      await m.set('code', 7, { ttlMs: 3_600_000 });
+      t.deepEqual([await valueOf(), await read('code')], [7, [7, 'hit']]);
+      pausedMs = 3_600_501;
+      t.is(await valueOf(), undefined);
+    });
 
 test('H125 read cache: a stale read fetches nothing for a linearizable one', async (t) => {
   const { read } = await start(t);

@@ -88,14 +88,14 @@ test('--data: a sole member is read without a change, and changed without a loss
     const restored = await startService(t, dataFolder(t), { starting: { as: 'founder', snapshot } });
     t.like(await restored.maps.config.get('limit'), { value: 1 });
 
-    const snapshots = filesIn(directory, /^snapshot/);
+    const snapshots = filesIn(directory, /^snapshot.*state$/);
     await asCommand(directory, async (client) => {
       await client.get('/api/map/get', key);
       await Promise.all([2, 3].map((at) => client.post('/api/map/set', { ...key, key: `${at}`, value: at })));
       await client.post('/api/schedules/pause', { name: 'report' });
     });
     await post(directory, '/api/jobs/pause', { kind: 'mail' });
-    t.deepEqual(filesIn(directory, /^snapshot/), snapshots);
+    t.deepEqual(filesIn(directory, /^snapshot.*state$/), snapshots);
     const again = await startService(t, directory);
     t.like(await again.maps.config.entries(), [{ value: 1 }, { value: 2 }, { value: 3 }]);
     t.like(await again.schedules.list(), [{ isPaused: true }]);

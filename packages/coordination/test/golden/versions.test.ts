@@ -3,7 +3,7 @@ import { jsonCodec } from '@paxakos/core';
 import { TicketIssuer } from '@paxakos/core/internal';
 import { decodeClientMessage, encodeClientMessage } from '@paxakos/link/internal/wire';
 import test from 'ava';
-import { decodePeerMessage, encodePeerMessage } from '../../src/application-state/peer-questions.ts';
+import { decodePeerMessage, encodePeerMessage } from '../../src/shared/peer-questions.ts';
 import { versionedFactory } from '../../src/state/combined/versioned-state.ts';
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

@@ -2,7 +2,7 @@ import type { AnyLogEntry, NodeId } from '@paxakos/core/contracts';
 import { forwardedEntry, type InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 import type { MemberVersion } from '../member-version.ts';
-import { PeerQuestions } from '../peer-questions.ts';
+import { PeerQuestions } from '../../shared/peer-questions.ts';
 import { droppedBy, hasField, tooNewFor } from './dropped-fields.ts';
 import { FieldTree } from './field-tree.ts';
 

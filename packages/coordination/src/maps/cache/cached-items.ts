@@ -15,6 +15,9 @@ export interface CachedItem {
   /** The value of the cache's invalidation counter when the request for this item was sent. */
   readonly askedAt: number;
   readonly isLinearizable: boolean;
+  /** The item is valid until this time by the monotonic clock, and by the wall clock, which also runs while the machine is suspended. */
+  readonly until: number;
+  readonly wallUntil: number;
   readonly version: number;
   /** `undefined` if the key is absent. */
   readonly value: Uint8Array | undefined;
@@ -48,7 +51,9 @@ export class CachedItems {
 
 /** The positions of the numbers in an item's header. `next` links to the previous item of the same slot. `valueLength` is -1 for an absent key. */
 const [next, askedAt, isLinearizable, version, start, mapLength, keyLength, valueLength] = [0, 1, 2, 3, 4, 5, 6, 7];
-const headerLength = 8;
+const until = 8;
+const wallUntil = 9;
+const headerLength = 10;
 
 /**
  * An append-only hash table in three typed arrays. A `Map` with an object for each item would slow a key's first read down by a fifth, mostly by
@@ -76,6 +81,8 @@ class Generation {
         slot,
         askedAt: this.#field(item, askedAt),
         isLinearizable: this.#field(item, isLinearizable) === 1,
+        until: this.#field(item, until),
+        wallUntil: this.#field(item, wallUntil),
         version: this.#field(item, version),
         value: length < 0 ? undefined : this.#bytes.subarray(from, from + length),
       };
@@ -93,6 +100,8 @@ class Generation {
     headers[at + next] = this.#newest[item.slot] as number;
     headers[at + askedAt] = item.askedAt;
     headers[at + isLinearizable] = Number(item.isLinearizable);
+    headers[at + until] = item.until;
+    headers[at + wallUntil] = item.wallUntil;
     headers[at + version] = item.version;
     headers[at + start] = this.#usedChars;
     headers[at + mapLength] = map.length;

@@ -8,13 +8,13 @@ import type { MapTable } from '../../state/table/map-table.ts';
 import {
   allMark,
   decodeTracked,
+  encodeTrackedAnswer,
   endMark,
   putWords,
   slotCount,
   slotOf,
   type TrackedRequest,
   type Tracking,
-  withTracking,
 } from '../wire/tracked-query.ts';
 
 /**
@@ -103,8 +103,14 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
       isAffectedBy: () => false,
       prepare: (bytes, wait) => {
         const tracked = decodeTracked(bytes as Uint8Array);
-        const answer = service.prepare(tracked.request, wait);
-        return (state) => withTracking(this.#track(combinedState(state).maps, tracked), answer(state) as Uint8Array);
+        const answerOf = service.prepare(tracked.request, wait);
+        return (state) => {
+          const { maps } = combinedState(state);
+          const answer = answerOf(state) as Uint8Array;
+          // Only a linearizable read has a screen, and a stale one may return an expired key.
+          const leftMs = maps.lifetimes.screen?.leftMs ?? Number.POSITIVE_INFINITY;
+          return encodeTrackedAnswer({ tracking: this.#track(maps, tracked), leftMs, answer });
+        };
       },
     };
   }

@@ -8,12 +8,12 @@ import type { ItemSource } from '../map-store.ts';
 import type { KeyResult } from '../wire/key-query.ts';
 import {
   allMark,
+  decodeTrackedAnswer,
   encodeTracked,
   endMark,
   slotCount,
   slotOf,
   trackedServices,
-  trackingOf,
   wordAt,
 } from '../wire/tracked-query.ts';
 import type { ViewResult } from '../wire/view-query.ts';
@@ -57,7 +57,7 @@ const isCacheable = ({ map }: KeyAddress): boolean => !isLibraryMap(map);
 
 /**
  * Answers the repeated reads of a replica without a message (decision 52). `fetch` asks the member, which from then on tracks these keys, and
- * `lookUp` returns them until the member invalidates them. Before each hit, the cache reads all that the member has sent.
+ * `lookUp` returns them until the member invalidates them, or until they expire. Before each hit, the cache reads all that the member has sent.
  *
  * An invalidation can overtake the answer that it concerns. So the cache counts invalidations, and an item is valid only if none has named its slot
  * (the hash of its key) since its request was sent.
@@ -116,17 +116,20 @@ export class ReadCache {
     const feed = this.#follow();
     if (feed === undefined || !keys.some(isCacheable)) return fetchKeys(this.#link, query);
     const askedAt = this.#count;
+    const sentAt = this.#link.clock.now();
+    const wallSentAt = this.#wallNow();
     const slots = keys.map(slotOf);
     const tracked = encodeTracked({ feedId: feed.id, isLinearizable: options.mode === 'linearizable', slots, request });
     let bytes: Uint8Array;
     try {
       bytes = (await this.#link.query<Uint8Array>(trackedServices[service], tracked, options)).value;
     } catch (error) {
-      // The member lacks the tracked service: it now runs in a process that uses `authorize`. Read without the cache.
+      // The member lacks the tracked service: it now runs in a process that uses `authorize`, or that has another release. Read without the cache.
       if (!lacksService(error)) throw error;
       return fetchKeys(this.#link, query);
     }
-    const [tracking, answer] = [trackingOf(bytes), decode(bytes.subarray(1))];
+    const { tracking, leftMs, answer: encoded } = decodeTrackedAnswer(bytes);
+    const answer = decode(encoded);
     if (tracking === 'none') return answer;
     const isLinearizable = tracking === 'linearizable';
     answer.results.forEach((result, at) => {
@@ -140,6 +143,8 @@ export class ReadCache {
         slot: slots[at] as number,
         askedAt,
         isLinearizable,
+        until: sentAt + leftMs,
+        wallUntil: wallSentAt + leftMs,
         version: item?.version ?? 0,
         value: item?.value,
       };
@@ -161,7 +166,13 @@ export class ReadCache {
 
   #isValid(item: CachedItem | undefined, isLinearizable: boolean): item is CachedItem {
     if (item === undefined || (isLinearizable && !item.isLinearizable)) return false;
-    return item.askedAt >= this.#clearedAt && item.askedAt >= (this.#invalidatedAt[item.slot] as number);
+    if (item.askedAt < this.#clearedAt || item.askedAt < (this.#invalidatedAt[item.slot] as number)) return false;
+    if (item.until === Number.POSITIVE_INFINITY) return true;
+    return this.#link.clock.now() < item.until && this.#wallNow() < item.wallUntil;
+  }
+
+  #wallNow(): number {
+    return this.#link.clock.wallNow?.() ?? 0;
   }
 
   #invalidate(bytes: Uint8Array): void {

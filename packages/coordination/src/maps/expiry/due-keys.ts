@@ -1,9 +1,9 @@
 import { DueQueue } from '@paxakos/requests/internal';
-import type { MapCondition } from '../../state/entries/map-entry.ts';
+import { entryChangesMax } from '../../state/entries/change-history.ts';
 import type { PageUpdate } from '../../state/items/key-lifetimes.ts';
 import type { KeyPage } from '../../state/items/key-page.ts';
-import type { Lifetime } from '../../state/items/key-record.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
+import type { OverdueKeys } from './overdue-keys.ts';
 import { VersionTimes } from './version-times.ts';
 
 /** One `take` reads at most this many pages, so that the call stays short even if many pages turn out to have no expired key. */
@@ -30,9 +30,10 @@ export class DueKeys {
   calmSince = 0;
   /** True if the last `take` has stopped at its limit of keys or pages, so that more keys may have expired. */
   hasMore = false;
-  #table: MapTable | undefined;
   /** When this node first saw each version. It is kept if a snapshot replaces the table, because the versions stay the same. */
-  readonly #seen = new VersionTimes();
+  readonly seen: VersionTimes = new VersionTimes();
+  #table: MapTable | undefined;
+  #observedVersion = 0;
   readonly #dues = new WeakMap<KeyPage, PageDue>();
   readonly #isCurrent = (due: PageDue): boolean => due.page.count > 0 && this.#dues.get(due.page) === due;
   readonly #dueHere = new DueQueue(this.#isCurrent);
@@ -43,38 +44,26 @@ export class DueKeys {
     const isOther = table !== this.#table;
     this.#table = table;
     if (isOther) for (const queue of [this.#dueHere, this.#dueInLog]) queue.clear();
-    const seenBefore = this.#seen.last;
+    const seenBefore = this.#observedVersion;
     const { updates, size } = table.lifetimes;
-    if (size > 0) this.#seen.note(table.version, now);
+    if (size > 0) this.seen.note(table.version, now);
+    this.#observedVersion = this.seen.last;
     for (const [page, each] of updates) this.#note(page, each, seenBefore, now);
     updates.clear();
     return isOther;
   }
 
-  /**
-   * Returns up to `countMax` keys that have expired by this node's time (`here`) or by the log's time (`inLog`), each with the version at which its
-   * time to live began. Call it directly after `observe`. A key that is not deleted is due again after the next `observe`.
-   */
-  take(here: number, inLog: number, countMax: number): readonly MapCondition[] {
-    const keys: MapCondition[] = [];
-    for (let pages = 0; pages < takenPagesMax && keys.length < countMax; pages += 1) {
-      const page = (this.#dueHere.take(here) ?? this.#dueInLog.take(inLog))?.page;
+  /** Shows the earliest pages to `overdue`. Call it directly after `observe`. A key that is not deleted is due again after the next `observe`. */
+  take(overdue: OverdueKeys): void {
+    const { keys, moment, lateMs } = overdue;
+    for (let pages = 0; pages < takenPagesMax && keys.length < entryChangesMax; pages += 1) {
+      const page = (this.#dueHere.take(moment.here - lateMs) ?? this.#dueInLog.take(moment.inLog - lateMs))?.page;
       this.hasMore = page !== undefined;
-      if (page === undefined) break;
+      if (page === undefined) return;
       this.#dues.delete(page);
       this.#table?.lifetimes.updates.set(page, 'all');
-      for (let position = 0; position < page.count && keys.length < countMax; position += 1) {
-        const { lifetime } = page.recordAt(position);
-        if (lifetime !== undefined && this.leftMs(lifetime, here, inLog) <= 0)
-          keys.push({ map: page.map, key: page.keyAt(position), version: lifetime.since });
-      }
+      for (let position = 0; position < page.count && keys.length < entryChangesMax; position += 1) overdue.hides(page, position);
     }
-    return keys.sort((one, other) => one.version - other.version);
-  }
-
-  /** Returns the remaining time of a key by the earlier of its two deadlines. A key that has neither deadline yet has its full `ttlMs`. */
-  leftMs({ since, ttlMs, deadline = Number.POSITIVE_INFINITY }: Lifetime, here: number, inLog: number): number {
-    return Math.min(ttlMs, deadline - inLog, this.#seen.timeOf(since) + ttlMs - here);
   }
 
   /**
@@ -100,7 +89,7 @@ export class DueKeys {
       if (since > seenBefore) this.calmSince = Math.max(this.calmSince, now - ttlMs);
       // A key that was set later, with no shorter time to live, cannot expire earlier. Skipping it saves most look-ups.
       if (since >= earliest.since && ttlMs >= earliest.ttlMs) continue;
-      const dueAt = this.#seen.timeOf(since) + ttlMs;
+      const dueAt = this.seen.timeOf(since) + ttlMs;
       if (dueAt < here) [here, earliest] = [dueAt, lifetime];
     }
     this.#queue(page, here, inLog);

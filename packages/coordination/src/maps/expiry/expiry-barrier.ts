@@ -1,131 +1,108 @@
-import { AbortedError, AppendError } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
-import { pause, unlessAborted } from '@paxakos/core/plugin-kit';
+import { AppendError, type Consistency } from '@paxakos/core/contracts';
+import { abortable, type InternalHost } from '@paxakos/core/internal';
+import { pause } from '@paxakos/core/plugin-kit';
 import type { ClientService } from '@paxakos/link';
 import { untilReady } from '@paxakos/link/internal';
 import type { TimeBounds } from '../../shared/member-clocks.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
-import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { entryChangesMax } from '../../state/entries/change-history.ts';
 import type { BatchCall } from '../../state/entries/map-batch.ts';
-import { jobsMap, type MapCall } from '../../state/entries/map-entry.ts';
+import type { MapCall } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
+import type { StoreReadOptions } from '../map-store.ts';
 import type { ExpiryTime } from './expiry-time.ts';
 import type { KeyExpirer } from './key-expirer.ts';
+import { graceMs, OverdueKeys } from './overdue-keys.ts';
+import { hasRoomFor, hasTtl, isOfJobs, mayMeetExpiry, touchKeys } from './touched-keys.ts';
 
-/** A running cluster deletes a key within this many milliseconds of its expiry, so a call waits only for keys that are later. */
-const lateMsMax = 500;
-/** Deletions that are at most this many milliseconds apart count as a flow. Between distant members, each takes a round trip. */
-const flowMs = 1_000;
 /** A call does not wait for the keys that expire during its wait, unless they are this many milliseconds late, as after a further outage. */
 const sparedMsMax = 5_000;
-/** The interval at which a waiting call looks at the keys, and the limit of its wait, in milliseconds. */
-const lookMs = 20;
+/** The delay after a failed deletion, and the time after which a call gives up, in milliseconds. */
+const retryMs = 100;
 const waitMsMax = 30_000;
 
-const isJob = ({ map }: KeyAddress): boolean => map === jobsMap;
-
-const isOfJobs = ({ conditions, operations, step }: MapCall): boolean =>
-  step?.kind !== 'increment' && step?.kind !== 'prefix' && operations.every(isJob) && conditions.every(isJob);
-
-const hasTtl = ({ operations, step }: MapCall): boolean =>
-  (step?.kind === 'increment' && step.ttlMs !== undefined) || operations.some(({ ttlMs }) => ttlMs !== undefined);
-
-/** Returns true for a call that starts a time to live, or whose result depends on a key that may have expired. */
-const mayMeetExpiry = (call: BatchCall): boolean =>
-  call !== 'refused' &&
-  (call.conditions.length > 0 ||
-    call.step?.kind === 'increment' ||
-    call.operations.some(({ ttlMs, keepTtl }) => ttlMs !== undefined || keepTtl));
+const linearizable = (signal?: AbortSignal): StoreReadOptions => ({
+  consistency: 'linearizable',
+  ...(signal && { signal }),
+});
 
 /**
- * Holds linearizable reads and changes back while the maps contain keys that should have been deleted, as after a downtime. Only an entry of the log
- * deletes a key, so all members and watches agree on that moment.
- *
- * A read calls `admits` with the table that it sees. If that returns false, it awaits `catchUp`, and then answers. A change awaits `before`, and
- * then takes its time from `timeOf`. While deletions flow without a break, as when very many keys expire at once, no call waits for them.
+ * Keeps linearizable reads and conditions from seeing overdue keys. Only an entry of the log deletes a key, so all members and watches agree on that
+ * moment. A call that meets such keys has them deleted first, and then looks again. No call waits for other keys, unless it needs their space.
  */
 export class ExpiryBarrier {
   readonly #host: InternalHost;
   readonly #expirer: KeyExpirer;
   readonly #time: ExpiryTime;
-  /**
-   * Until this moment, calls pass without a look at the keys. The moment is kept by both clocks, because the monotonic one stands
-   * still while the machine is suspended.
-   */
-  #openUntil: { readonly at: number; readonly date: number | undefined } | undefined;
-  #catchingUp: Promise<void> | undefined;
 
   constructor(host: InternalHost, expirer: KeyExpirer, time: ExpiryTime) {
     this.#host = host;
     this.#expirer = expirer;
     this.#time = time;
-    host.onEvent('apply', ({ entry }) => {
-      if (entry?.type === 'map/expire' && this.#isOpen) this.#open(flowMs);
-    });
   }
 
-  get #isOpen(): boolean {
-    if (this.#openUntil === undefined) return false;
-    const { at, date } = this.#openUntil;
-    const now = this.#time.now()?.reached;
-    const isSameMoment = now === undefined || date === undefined ? now === date : now < date;
-    return isSameMoment && this.#time.monotonicNow() < at;
-  }
-
-  #open(ms: number): void {
-    const date = this.#time.now()?.reached;
-    this.#openUntil = { at: this.#time.monotonicNow() + ms, date: date === undefined ? undefined : date + ms };
-  }
-
-  /** Returns true if a linearizable read may answer from this table. Keys that have expired in the last `sparedMs` do not count. */
-  admits(table: MapTable, sparedMs = 0): boolean {
-    this.#expirer.noteMajority(table);
-    return this.#admits(table, sparedMs);
-  }
-
-  #admits(table: MapTable, sparedMs = 0): boolean {
-    if (table.lifetimes.size === 0) return true;
-    if (this.#lacksTime(table)) return false;
-    if (this.#isOpen) return true;
-    const lateMs = this.#openUntil === undefined ? 0 : lateMsMax;
-    if (this.#expirer.hasExpired(table, lateMs + sparedMs)) return false;
-    // After a wait, the next deletion may take as long as those of a flow.
-    if (this.#expirer.isInTouch) this.#open(sparedMs > 0 ? flowMs : lateMsMax);
-    return true;
-  }
-
-  #lacksTime({ lifetimes }: MapTable): boolean {
-    return lifetimes.epochMs !== undefined && this.#time.isMissing;
-  }
-
-  /** Resolves once this member has all committed entries, and the expired keys are deleted. Rejects as a linearizable read does. */
-  catchUp(signal: AbortSignal | undefined): Promise<void> {
-    this.#catchingUp ??= this.#catchUp().finally(() => {
-      this.#catchingUp = undefined;
-    });
-    return abortable(this.#catchingUp, signal);
-  }
-
-  async #catchUp(): Promise<void> {
-    const host = this.#host;
-    const { clock, node, signal } = host;
-    let waitingSince: number | undefined;
-    // In a busy cluster, some key has always just expired. So the wait ends once the keys are gone that had expired at its beginning.
-    const look = (state: unknown): 'done' | 'time' | 'keys' => {
-      const { maps } = combinedState(state);
-      const waitedMs = waitingSince === undefined ? 0 : clock.now() - waitingSince;
-      if (this.admits(maps, Math.min(waitedMs, sparedMsMax))) return 'done';
-      if (this.#lacksTime(maps)) return 'time';
-      waitingSince ??= clock.now();
-      return 'keys';
-    };
-    for (const until = clock.now() + waitMsMax; clock.now() < until;) {
-      const lack = await untilReady(host, () => node.read(look, { consistency: 'linearizable' }));
-      if (lack === 'done') return;
-      await (lack === 'time' ? this.#time.refresh() : pause(clock, lookMs, signal));
+  /**
+   * Returns the result of `fn`, or else the overdue keys that `fn` has met. `since` is the time of the call's first look. Keys that have expired since
+   * then do not count, because in a busy cluster some key always has.
+   */
+  #look<Result>(table: MapTable, fn: (table: MapTable) => Result, since?: number): Result | OverdueKeys {
+    const { lifetimes } = table;
+    if (lifetimes.size === 0) return fn(table);
+    const sparedMs = since === undefined ? 0 : Math.min(this.#time.monotonicNow() - since, sparedMsMax);
+    const overdue = this.#expirer.overdueIn(table, graceMs + sparedMs);
+    const outer = lifetimes.screen;
+    lifetimes.screen = overdue;
+    try {
+      const result = fn(table);
+      return overdue.isEmpty ? result : overdue;
+    } catch (error) {
+      if (overdue.isEmpty) throw error;
+      return overdue;
+    } finally {
+      lifetimes.screen = outer;
     }
-    const text = 'expired keys could not be deleted within 30 s: check that the members can write, and try again';
-    throw new AppendError('PAXAKOS_OVERLOADED', 'none', text);
+  }
+
+  /** Resolves when the call may look again. Rejects as a linearizable read does. */
+  async #remove({ keys, needsTime }: OverdueKeys, since: number): Promise<void> {
+    const host = this.#host;
+    if (needsTime) await untilReady(host, () => this.#time.refresh());
+    while (keys.length > 0) {
+      if (await this.#expirer.delete(keys.splice(0, entryChangesMax))) continue;
+      await untilReady(host, () => host.node.read(() => {}, linearizable()));
+      if (this.#time.monotonicNow() < since + waitMsMax) return await pause(host.clock, retryMs, host.signal);
+      const text = 'expired keys could not be deleted within 30 s: check that the members can write, and try again';
+      throw new AppendError('PAXAKOS_OVERLOADED', 'none', text);
+    }
+  }
+
+  /** Reads the maps. `fn` may run several times, so it must have no effect. `use` gets the result that counts, in the same read. */
+  async lookUp<Result>(
+    fn: (table: MapTable) => Result,
+    options: StoreReadOptions,
+    use?: (result: Result, table: MapTable) => void,
+  ): Promise<Result> {
+    const { node } = this.#host;
+    const { consistency, signal } = options;
+    let minRound = 0;
+    let since: number | undefined;
+    const look = (state: unknown, round: number, served: Consistency): Result | OverdueKeys => {
+      const { maps } = combinedState(state);
+      // On a stopped member of several, the command line serves each read as stale. That member could never delete its expired keys.
+      const isStale = consistency === 'stale' || (consistency === 'linearizable' && served === 'stale');
+      if (!isStale) this.#expirer.noteMajority(maps);
+      minRound = round;
+      const result = isStale && since === undefined ? fn(maps) : this.#look(maps, fn, since);
+      if (!(result instanceof OverdueKeys)) use?.(result, maps);
+      return result;
+    };
+    let result = await untilReady(this.#host, () => node.read(look, options));
+    while (result instanceof OverdueKeys) {
+      since ??= result.moment.here;
+      await abortable(this.#remove(result, since), signal);
+      result = await untilReady(this.#host, () => node.read(look, { ...options, consistency: 'stale', minRound }));
+    }
+    return result;
   }
 
   /** Returns a service whose linearizable queries wait at this barrier. */
@@ -137,35 +114,36 @@ export class ExpiryBarrier {
         if (wait?.isLinearizable !== true) return answer;
         const wake = (): void => wait.wake();
         // After a failure, the query tries again, until its client withdraws it.
-        const wakeLater = (): void => void pause(this.#host.clock, lookMs, this.#host.signal).then(wake);
-        let isHeld = false;
-        let isAdmitted = false;
-        const admit = (): void => {
-          isAdmitted = true;
-          wake();
-        };
+        const wakeLater = (): void => void pause(this.#host.clock, retryMs, this.#host.signal).then(wake);
+        let since: number | undefined;
         return (state) => {
+          const { maps } = combinedState(state);
           // Only the first look follows a linearizable read.
-          isAdmitted ||= !isHeld && this.admits(combinedState(state).maps);
-          if (isAdmitted) return answer(state);
-          isHeld = true;
-          this.catchUp(undefined).then(admit, wakeLater);
+          if (since === undefined) this.#expirer.noteMajority(maps);
+          const result = this.#look(maps, () => answer(state), since);
+          if (!(result instanceof OverdueKeys)) return result;
+          since ??= result.moment.here;
+          this.#remove(result, since).then(wake, wakeLater);
           return undefined;
         };
       },
     };
   }
 
-  /** Returns a promise if these calls must wait before they are appended. */
+  /** Returns a promise if these calls must wait before they are appended. They then take their time from `timeOf`. */
   before(batch: readonly BatchCall[], signal: AbortSignal | undefined): Promise<void> | undefined {
     const { table } = this.#expirer;
-    if (table?.lifetimes.size === 0 && !batch.some(mayMeetExpiry)) return undefined;
+    if (!table?.lifetimes.size && !batch.some(mayMeetExpiry)) return undefined;
     const calls = batch.filter((call): call is MapCall => call !== 'refused' && !isOfJobs(call));
     if (calls.length === 0) return undefined;
+    const touch = (maps: MapTable): void => {
+      touchKeys(maps, calls);
+      const { screen } = maps.lifetimes;
+      if (screen instanceof OverdueKeys && !hasRoomFor(maps, calls)) this.#expirer.findEarliest(maps, screen);
+    };
     // A member that has been out of touch may lack an expired key.
-    const isUnsure = !this.#expirer.isInTouch && calls.some(mayMeetExpiry);
-    const isBehind = isUnsure || (table !== undefined && !this.#admits(table));
-    if (isBehind) return this.catchUp(signal).then(() => this.#awaitTime(calls, signal));
+    const isBehind = table === undefined || !this.#expirer.isInTouch || this.#look(table, touch) !== undefined;
+    if (isBehind) return this.lookUp(touch, linearizable(signal)).then(() => this.#awaitTime(calls, signal));
     return this.#awaitTime(calls, signal);
   }
 
@@ -186,11 +164,8 @@ export class ExpiryBarrier {
 
   /** Resolves to the cluster's time, or to `undefined` if the maps do not use it. */
   async clusterTime(signal: AbortSignal | undefined): Promise<TimeBounds | undefined> {
-    if (!this.#expirer.isInTouch) await this.catchUp(signal);
+    if (!this.#expirer.isInTouch) await this.lookUp(() => {}, linearizable(signal));
     if (this.#time.isMissing) await abortable(this.#time.refresh(), signal);
     return this.#time.isUsed ? this.#time.now() : undefined;
   }
 }
-
-const abortable = (shared: Promise<void>, signal: AbortSignal | undefined): Promise<void> =>
-  unlessAborted(shared, signal, (reason) => new AbortedError('none', reason));

@@ -4,10 +4,12 @@ import { countWhile } from '../../state/items/count-while.ts';
 const countMin = 16_384;
 /** Dropping samples makes the recorded time of a version later, by at most this share of the version's age. */
 const delayShareMax = 1 / 8_192;
+/** Samples that are at most this many milliseconds apart are merged at once. */
+const spacingMs = 20;
 
 /**
- * Remembers when this node first saw each version of its map table. A recorded time may be late, but is never early. It stores one sample per check
- * of the table, which needs far less memory than a timestamp per key.
+ * Remembers when this node first saw each version of its map table. A recorded time may be late, but is never early. It stores a few samples per
+ * second, which needs far less memory than a timestamp per key.
  */
 export class VersionTimes {
   /** Two ascending lists. The table had reached `#versions[i]` by `#times[i]`. */
@@ -22,6 +24,10 @@ export class VersionTimes {
 
   note(version: number, now: number): void {
     if (version <= this.last) return;
+    if (now - (this.#times.at(-2) ?? Number.NEGATIVE_INFINITY) <= spacingMs) {
+      this.#versions.pop();
+      this.#times.pop();
+    }
     this.#versions.push(version);
     if (this.#times.push(now) >= this.#countMax) this.#thin(now);
   }

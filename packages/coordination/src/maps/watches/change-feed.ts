@@ -51,6 +51,10 @@ export class ChangeFeed {
     };
   }
 
+  get watchedMaps(): readonly string[] {
+    return this.#index.maps;
+  }
+
   isWatched(map: string): boolean {
     return this.#index.hasMap(map);
   }

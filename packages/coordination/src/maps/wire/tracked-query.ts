@@ -4,10 +4,10 @@ import type { KeyAddress } from '../../state/entries/key-selection.ts';
 // The bytes with which a member keeps the read cache of a replica up to date.
 //
 // A tracked query wraps a query of `maps/get` or `maps/view`. Its request begins with the id of the replica's feed and with the slots of its
-// keys, and its answer begins with a `Tracking`. On the feed, the member sends invalidations: each is a list of slots, and then `endMark`.
+// keys, and its answer begins with a `TrackedAnswer`. On the feed, the member sends invalidations: each is a list of slots, and then `endMark`.
 // All slots and marks have 16 bits. Both sides must compute the same slots, so any change to this file needs new names for the services.
 
-export const trackedServices = { 'maps/get': 'maps/trackedGet', 'maps/view': 'maps/trackedView' } as const;
+export const trackedServices = { 'maps/get': 'maps/cachedGet', 'maps/view': 'maps/cachedView' } as const;
 
 /** Keys are hashed into this many slots. A change of one key invalidates all cached keys of its slot. */
 export const slotCount = 32_768;
@@ -29,7 +29,15 @@ export interface TrackedRequest {
   readonly request: Uint8Array;
 }
 
+export interface TrackedAnswer {
+  readonly tracking: Tracking;
+  /** The first of the answer's keys expires after this many milliseconds. */
+  readonly leftMs: number;
+  readonly answer: Uint8Array;
+}
+
 const headerBytes = 11;
+const answerHeaderBytes = 9;
 
 /** Returns the slot of a key. The hash is FNV-1a, over the name of the map and then the key. */
 export function slotOf({ map, key }: KeyAddress): number {
@@ -41,6 +49,11 @@ export function slotOf({ map, key }: KeyAddress): number {
 
 const scratch = new Uint8Array(8);
 const scratchView = new DataView(scratch.buffer);
+
+function firstFloatOf(bytes: Uint8Array): number {
+  for (let at = 0; at < scratch.length; at += 1) scratch[at] = bytes[at] as number;
+  return scratchView.getFloat64(0);
+}
 
 export const wordAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at] as number) | ((bytes[at + 1] as number) << 8);
@@ -68,17 +81,21 @@ export function encodeTracked({ feedId, isLinearizable, slots, request }: Tracke
 export function decodeTracked(bytes: Uint8Array): TrackedRequest {
   const end = headerBytes + 2 * wordAt(bytes, 9);
   checkRequest(bytes, bytes.length >= end);
-  for (let at = 0; at < scratch.length; at += 1) scratch[at] = bytes[at] as number;
   const slots: number[] = [];
   for (let at = headerBytes; at < end; at += 2) slots.push(wordAt(bytes, at));
-  return { feedId: scratchView.getFloat64(0), isLinearizable: bytes[8] === 1, slots, request: bytes.subarray(end) };
+  return { feedId: firstFloatOf(bytes), isLinearizable: bytes[8] === 1, slots, request: bytes.subarray(end) };
 }
 
-export function withTracking(tracking: Tracking, answer: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(1 + answer.length);
-  bytes[0] = trackings.indexOf(tracking);
-  bytes.set(answer, 1);
+export function encodeTrackedAnswer({ tracking, leftMs, answer }: TrackedAnswer): Uint8Array {
+  const bytes = new Uint8Array(answerHeaderBytes + answer.length);
+  scratchView.setFloat64(0, leftMs);
+  bytes.set(scratch);
+  bytes[8] = trackings.indexOf(tracking);
+  bytes.set(answer, answerHeaderBytes);
   return bytes;
 }
 
-export const trackingOf = (answer: Uint8Array): Tracking => trackings[answer[0] as number] ?? 'none';
+export function decodeTrackedAnswer(bytes: Uint8Array): TrackedAnswer {
+  const tracking = trackings[bytes[8] as number] ?? 'none';
+  return { tracking, leftMs: firstFloatOf(bytes), answer: bytes.subarray(answerHeaderBytes) };
+}

@@ -74,6 +74,10 @@ export class SelectionIndex<Item> {
     };
   }
 
+  get maps(): readonly string[] {
+    return [...this.#maps.keys()];
+  }
+
   hasMap(map: string): boolean {
     return this.#maps.has(map);
   }

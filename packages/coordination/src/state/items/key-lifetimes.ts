@@ -11,6 +11,15 @@ const listedMax = 16;
  */
 export type PageUpdate = { ttlMs: number; deadline: number } | 'all';
 
+/** Hides the overdue keys from one read. */
+export interface KeyScreen {
+  /** True if the read may end early, because its result will be discarded. */
+  readonly isFull: boolean;
+  /** The shortest remaining time of the keys that the read has touched, in milliseconds. */
+  readonly leftMs: number;
+  hides(page: KeyPage, position: number): boolean;
+}
+
 /**
  * The deadlines of the keys with a time to live. They are values of the *log's clock*, and so survive restarts and snapshots.
  *
@@ -29,6 +38,8 @@ export class KeyLifetimes {
   undated = 0;
   /** The changes to each page since this node's expirer last read and cleared this map. */
   readonly updates: Map<KeyPage, PageUpdate> = new Map();
+  /** Set only for the duration of a synchronous read, and never while an entry is applied. */
+  screen: KeyScreen | undefined;
   /** Contains each key that has no deadline, by its page. */
   readonly #withoutDeadline = new Map<KeyPage, string[] | 'all'>();
 

@@ -1,7 +1,7 @@
 import { bytesOf } from '../entries/change-history.ts';
 import type { KeySpan } from '../entries/key-span.ts';
 import type { MapItem } from '../entries/map-entry.ts';
-import type { KeyLifetimes } from './key-lifetimes.ts';
+import type { KeyLifetimes, KeyScreen } from './key-lifetimes.ts';
 import { KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
 import { SortedKeys } from './sorted-keys.ts';
@@ -54,12 +54,20 @@ export class MapItems {
 
   get(key: string): MapItem | undefined {
     const { page, position } = this.#find(key);
-    return position < 0 ? undefined : page?.itemAt(position, key);
+    return page === undefined || this.#isAbsent(page, position) ? undefined : page.itemAt(position, key);
   }
 
   recordOf(key: string): KeyRecord | undefined {
     const { page, position } = this.#find(key);
-    return position < 0 ? undefined : page?.recordAt(position);
+    return page === undefined || this.#isAbsent(page, position) ? undefined : page.recordAt(position);
+  }
+
+  #isAbsent(page: KeyPage, position: number): boolean {
+    return position < 0 || this.#screen?.hides(page, position) === true;
+  }
+
+  get #screen(): KeyScreen | undefined {
+    return this.#timed > 0 ? this.#lifetimes.screen : undefined;
   }
 
   /** Sets a key. Returns its former record. */
@@ -111,11 +119,15 @@ export class MapItems {
   *positions({ from, to }: KeySpan, reverse = false): IterableIterator<readonly [page: KeyPage, position: number]> {
     const start = reverse ? to : from;
     let page = start === undefined ? this.#pages.last : this.#pageOf(start);
-    for (; page !== undefined; page = reverse ? page.previous : page.next) {
+    const screen = this.#screen;
+    for (; page !== undefined && !screen?.isFull; page = reverse ? page.previous : page.next) {
       const { next } = page;
       const first = page.firstKey >= from ? 0 : page.countBefore(from);
       const end = to === undefined || (next !== undefined && next.firstKey <= to) ? page.count : page.countBefore(to);
-      for (let step = first; step < end; step += 1) yield [page, reverse ? first + end - 1 - step : step];
+      for (let step = first; step < end; step += 1) {
+        const position = reverse ? first + end - 1 - step : step;
+        if (!screen?.hides(page, position)) yield [page, position];
+      }
       if (reverse ? page.firstKey <= from : to !== undefined && (next?.firstKey ?? to) >= to) return;
     }
   }
@@ -128,11 +140,15 @@ export class MapItems {
       found.sort((one, other) => one.version - other.version).splice(countMax);
       last = found.at(-1)?.version ?? last;
     };
-    for (const [page, from, to] of this.spans(prefix))
+    const screen = this.#screen;
+    for (const [page, from, to] of this.spans(prefix)) {
+      if (screen?.isFull) return;
       for (let position = from; position < to && page.versionMax > after; position += 1) {
         const { version } = page.recordAt(position);
-        if (after < version && version < last && found.push({ version, page, position }) >= 2 * countMax) trim();
+        if (version <= after || version >= last || screen?.hides(page, position)) continue;
+        if (found.push({ version, page, position }) >= 2 * countMax) trim();
       }
+    }
     trim();
     for (const { page, position } of found) yield page.itemAt(position);
   }

@@ -12,6 +12,7 @@ import { spanOf } from '../entries/key-span.ts';
 import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes, timeOfBatch } from '../entries/map-batch.ts';
 import {
   type BatchEntry,
+  type CallCondition,
   type CallOperation,
   type CallOutcome,
   chainVersion,
@@ -216,6 +217,11 @@ export class MapTable {
       if (left-- === 0) return;
       yield page.itemAt(position);
     }
+  }
+
+  /** Returns true if the keys of a range are as the transaction with this condition has read them. */
+  isRangeAsRead(condition: CallCondition): boolean {
+    return isRangeAsRead(this.#maps.get(condition.map), condition);
   }
 
   /** Returns the changes after this version, or `undefined` if the table no longer remembers all of them. */
@@ -477,7 +483,7 @@ export class MapTable {
     for (const [condition, each] of conditions.entries()) {
       const isRange = isBatch && each.range !== undefined;
       const version = isRange ? 0 : (this.#recordOf(each)?.version ?? 0);
-      if (isRange ? !isRangeAsRead(this.#maps.get(each.map), each) : version !== each.version)
+      if (isRange ? !this.isRangeAsRead(each) : version !== each.version)
         return { type: 'conflict', condition, version };
     }
     // Refuse to start a job of a paused kind. A worker always claims a job with a condition, so it treats this conflict as a lost race.
@@ -485,7 +491,7 @@ export class MapTable {
       return { type: 'conflict', condition: 0, version: conditions[0]?.version ?? 0 };
     const limited = this.ownLimits.firstExcess(operations);
     if (limited !== undefined) return { type: 'full', limited };
-    if (!this.#fitsQuotas(operations)) return { type: 'full' };
+    if (!this.fitsQuotas(operations)) return { type: 'full' };
     for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
     const hasOnlyJobs = operations.length > 0 && operations.every(({ map }) => this.#isJob(map));
     return { type: 'committed', version: hasOnlyJobs ? this.#lastJobVersion : this.#version };
@@ -501,7 +507,7 @@ export class MapTable {
     return this.#version - before;
   }
 
-  #fitsQuotas(operations: readonly MapOperation[]): boolean {
+  fitsQuotas(operations: readonly MapOperation[]): boolean {
     const bytesMax = operations.reduce((sum, operation) => sum + bytesOf(operation), 0);
     if (this.room.surelyFits(operations.length, bytesMax)) return true;
     const growths: Growth[] = [];
