@@ -292,9 +292,6 @@ catalogs:
     typescript:
       specifier: 6.0.3
       version: 6.0.3
-    typescript-5.4:
-      specifier: npm:typescript@5.4.5
-      version: 5.4.5
     zod-3.24:
       specifier: npm:zod@3.24.0
       version: 3.24.0
@@ -2285,9 +2282,6 @@ importers:
       tar:
         specifier: 'catalog:'
         version: 8.2.9
-      typescript-5.4:
-        specifier: catalog:older
-        version: typescript@5.4.5
 
   site:
     devDependencies:
@@ -7140,11 +7134,6 @@ packages:
     hasBin: true
     peerDependencies:
       typescript: 5.0.x || 5.1.x || 5.2.x || 5.3.x || 5.4.x || 5.5.x || 5.6.x || 5.7.x || 5.8.x || 5.9.x || 6.0.x
-
-  typescript@5.4.5:
-    resolution: {integrity: sha512-vcI4UpRgg81oIRUFwR0WSIHKt11nJ7SAVlYNIu+QpqeyXP+gpQJy/Z4+F0aGxSE4MqwjyXvW/TzgkLAx2AGHwQ==}
-    engines: {node: '>=14.17'}
-    hasBin: true
 
   typescript@5.6.1-rc:
     resolution: {integrity: sha512-E3b2+1zEFu84jB0YQi9BORDjz9+jGbwwy1Zi3G0LUNw7a7cePUrHMRNy8aPh53nXpkFGVHSxIZo5vKTfYaFiBQ==}
@@ -12006,8 +11995,6 @@ snapshots:
       minimatch: 10.2.6
       typescript: 6.0.3
       yaml: 2.9.1
-
-  typescript@5.4.5: {}
 
   typescript@5.6.1-rc: {}
 

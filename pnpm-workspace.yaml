@@ -132,7 +132,6 @@ catalogs:
     signal-exit-3: npm:signal-exit@3.0.7
     # typedoc needs the JavaScript API of the compiler, which TypeScript 7 lacks.
     typescript: 6.0.3
-    typescript-5.4: npm:typescript@5.4.5
     zod-3.24: npm:zod@3.24.0
     zod-3.25: npm:zod@3.25.76
     zod-4.0: npm:zod@4.0.0

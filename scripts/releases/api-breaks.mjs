@@ -1,6 +1,6 @@
 // Finds what the entry points of today lack, compared with the documented declarations of a release.
 import { join } from 'node:path';
-import ts from 'typescript-5.4';
+import ts from 'oldest-typescript';
 import { root } from '../bootstrap.mjs';
 import { isDeprecated, TypeComparison } from './type-comparison.mjs';
 

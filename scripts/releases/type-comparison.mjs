@@ -4,7 +4,7 @@
 //
 // `flow` says who creates a value: `'out'` for paxakos, `'in'` for the program, and `'any'` if that is not known. Removing or narrowing is
 // a break if the manual shows the name. Adding is a break only if the program must now supply more, or receives a new kind of value.
-import ts from 'typescript-5.4';
+import ts from 'oldest-typescript';
 
 const { ModifierFlags, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } = ts;
 const opposite = { in: 'out', out: 'in', any: 'any' };

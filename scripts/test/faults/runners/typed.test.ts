@@ -1,4 +1,5 @@
 // ts-jest compiles this file to CommonJS, and checks its types.
+/// <reference types="jest" />
 import { startNode } from 'paxakos';
 
 test('a node has its types', async () => {
