@@ -135,14 +135,15 @@ export const transactionMutants = [
     '!this.isWriting && ',
     '',
   ]),
-  ...of('maps/member/local-map-store', [
-    'H110 a member appends its changes again if their outcome is lost',
-    'commit !== undefined && ',
-    'commit === undefined && ',
-  ]),
-  ...of('maps/calls/outcome-errors', [
-    'H110 changes are sent again if their outcome is lost',
-    "if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;",
-    'if (isPaxakosError(error)) throw error;',
-  ]),
+  ...mutantsOf(
+    'packages/core/src/node/apply/session-filter.ts',
+    [
+      [
+        'H110 changes are sent again if their outcome is lost',
+        'throw droppedOutcome(round);',
+        "throw Object.assign(droppedOutcome(round), { code: 'PAXAKOS_INVALID' });",
+      ],
+    ],
+    ['coordination', 'lost-outcomes'],
+  ),
 ];

@@ -2,11 +2,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import { coordinated, type TransactionMap } from '../src/index.ts';
+import type { TransactionMap } from '../src/index.ts';
 import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
 import type { MapCall } from '../src/state/entries/map-entry.ts';
 import { MapTable } from '../src/state/table/map-table.ts';
-import { add, ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
+import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 import { ChangeReader } from './coordination-cluster.ts';
 
 type View = { readonly stock: TransactionMap<number>; readonly config: TransactionMap };
@@ -223,50 +223,6 @@ test('transaction: the abort of a lone one says what it has waited for', async (
     code: 'PAXAKOS_ABORTED',
     message: /while it waited for an answer from a member/,
   });
-});
-
-function clusterWithLongOutcomes(): Promise<ClientCluster> {
-  const create = () => ({ apply: ({ amount }: { amount: number }) => 'x'.repeat(amount), freeze: () => 0 });
-  return startedCluster(7, { state: coordinated({ create, thaw: create } as never) as never });
-}
-
-/** Appends an entry whose outcome displaces all others from the session table. */
-async function dropOutcomes(cluster: ClientCluster): Promise<void> {
-  const a = cluster.node('a');
-  const session = { ...(await cluster.clock.run(a.session())).next(), keepsOutcome: true };
-  await cluster.clock.run(a.append(add(16 * 1024 * 1024 - 2), { session }));
-}
-
-test('H110: changes take effect once if their answer is lost, and the members have not kept their outcome', async (t) => {
-  const { cluster, clock, maps, together, stored } = await setUp('client', await clusterWithLongOutcomes());
-  await together(addOne, addOne);
-  const unlisten = cluster.node('a').on('apply', () => {
-    unlisten();
-    for (const id of ['a', 'b', 'c']) cluster.network.link(id, 'w').set({ delayMs: 600_000 });
-  });
-  cluster.network.setAll({ delayMs: 1 });
-  const calls = upTo(2).map(() => maps.transaction(addOne).catch(({ effect }) => effect));
-  await clock.pass(50);
-  await dropOutcomes(cluster);
-  await clock.pass(50);
-  cluster.network.link('b', 'w').set({ delayMs: 1 });
-  t.deepEqual([...(await clock.run(Promise.all(calls))), await stored()], ['unknown', 'unknown', 4]);
-});
-
-test('H110: the changes of a member take effect once if it gets them in a snapshot that lacks their outcome', async (t) => {
-  const { cluster, clock, maps, together, stored } = await setUp('member', await clusterWithLongOutcomes());
-  const [a, c] = [cluster.node('a'), cluster.node('c')];
-  await together(addOne, addOne);
-  const setLoss = (loss: number): void => {
-    for (const id of ['a', 'b']) cluster.network.link(id, 'c').set({ loss });
-  };
-  setLoss(1);
-  const calls = upTo(2).map(() => maps.stock.increment('k').catch(({ effect }) => effect));
-  await clock.pass(50);
-  await dropOutcomes(cluster);
-  await clock.run(c.installSnapshot(await clock.run(a.takeSnapshot({ consistency: 'stale' }))));
-  setLoss(0);
-  t.deepEqual([...(await clock.run(Promise.all(calls))), await stored()], ['unknown', 'unknown', 4]);
 });
 
 test('transaction: near and distant processes take turns, and all waiting calls share a turn', async (t) => {

@@ -111,9 +111,10 @@ test('session: an outcome that the codec refuses reaches the first caller, and a
   const again = await cluster.clock.run(cluster.node('a').append(add(13), { session: ticket }));
   t.is(again.round, round as number);
   await t.throwsAsync(again.applied(), {
-    code: 'PAXAKOS_INVALID',
-    message: /outcome of round \d+ was not kept: the entry has taken effect/,
+    code: 'PAXAKOS_DISORIENTED',
+    message: /has taken effect in round \d+, but its outcome was not kept/,
   });
+  t.like(await again.applied().catch((error: unknown) => error), { effect: 'unknown' });
   t.is(cluster.ledger('a').sum, 13);
   await cluster.stopAll();
 });

@@ -30,7 +30,7 @@ const rerunMsMax = 1_000;
 const sweepMs = 250;
 
 const lostOutcome = {
-  code: 'PAXAKOS_DECORATION',
+  code: 'PAXAKOS_DISORIENTED',
   effect: 'unknown',
   message:
     'the entry was applied, but its outcome was dropped, because 256 MiB of outcomes wait for their callers: return less, or append fewer entries at once',
