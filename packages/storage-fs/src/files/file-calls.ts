@@ -43,7 +43,8 @@ export const realpath = (path: string): Promise<string> => withPath('realpath', 
 export const removeTree = (path: string): Promise<void> => withPath('rm', path, { recursive: true, force: true });
 export const rename = (from: string, to: string): Promise<void> => withPath('rename', from, to);
 export const stat = (path: string): Promise<FileStats> => withPath('stat', path, exact);
-export const statfs = (path: string): Promise<Pick<StatsFs, 'type' | 'bsize' | 'blocks' | 'bfree' | 'bavail'>> =>
+/** Node.js 26.0 does not report `frsize` yet. */
+export const statfs = (path: string): Promise<Omit<StatsFs, 'frsize'> & { readonly frsize?: number }> =>
   withPath('statfs', path);
 export const symlink = (target: string, path: string): Promise<void> => withPath('symlink', target, path);
 export const unlink = (path: string): Promise<void> => withPath('unlink', path);

@@ -101,10 +101,11 @@ export const nodeFileSystem: FileSystem = {
   lock: lockDirectory,
   identify: (path) => lstat(path).then(({ dev, ino, birthtimeNs }) => `${dev}:${ino}:${birthtimeNs}`),
   async space(path) {
-    const { bavail, bfree, blocks, bsize } = await statfs(path);
+    // The counts are in units of `frsize`, and on virtiofs, `bsize` is far larger.
+    const { bavail, bfree, blocks, bsize, frsize = bsize } = await statfs(path);
     // A file system can set blocks aside for root.
     const free = process.geteuid?.() === 0 ? bfree : bavail;
-    return { freeBytes: free * bsize, totalBytes: blocks * bsize };
+    return { freeBytes: free * frsize, totalBytes: blocks * frsize };
   },
   uniqueId: () => randomBytes(16),
   atEndOfTurn: (callback) => realTime.setImmediate(callback),
