@@ -3,6 +3,7 @@
 import test from 'ava';
 import { defineMember } from '../src/index.ts';
 import { MemberCluster } from './member-cluster.ts';
+import { one, two } from './seat-versions.ts';
 
 function notes(texts: string[] = []) {
   return {
@@ -14,10 +15,10 @@ function notes(texts: string[] = []) {
 const member = defineMember({ state: { create: () => notes(), thaw: notes } });
 const entry = (text = '') => ({ id: crypto.randomUUID(), type: 'note', text });
 
-async function abortedAppend(cluster: MemberCluster, id: string): Promise<string> {
+async function abortedAppend(cluster: MemberCluster, id: string, given: object = entry()): Promise<string> {
   const controller = new AbortController();
   const node: { append(entry: object, options: object): Promise<unknown> } = cluster.node(id);
-  const failing = node.append(entry(), { signal: controller.signal }).catch((error: Error) => error.message);
+  const failing = node.append(given, { signal: controller.signal }).catch((error: Error) => error.message);
   await cluster.clock.pass(1_000);
   controller.abort();
   return String(await cluster.clock.run(failing));
@@ -44,4 +45,13 @@ test('the first append of a type on a member that is cut off says that it has wa
   for (const id of ['a', 'b']) await cluster.stop(id);
   await cluster.clock.until(() => cluster.node('c').status === 'cutOff');
   t.regex(await abortedAppend(cluster, 'c'), /waited for a majority$/);
+});
+
+test('an append on a member that has just started with a new version does not blame its schema', async (t) => {
+  const cluster = await new MemberCluster().startAll(one);
+  await cluster.stop('c');
+  cluster.network.cut('c');
+  await cluster.start('c', two);
+  const booking = { id: '1', type: 'book', count: 1 };
+  t.regex(await abortedAppend(cluster, 'c', booking), /waited for this member to learn which version is in force$/);
 });

@@ -86,14 +86,17 @@ export class CheckedAppends {
 
   #append(entry: AnyLogEntry, options: AppendOptions, next: AppendFunction): Promise<Commit<unknown>> {
     let version = this.#inForce;
+    let isChecking = false;
     const check = (): AnyLogEntry | Promise<AnyLogEntry> => {
+      isChecking = true;
       version = this.#inForce;
       return this.#checked(version, entry, options.signal && this.descriptions.get(options.signal));
     };
     return this.#queue.run({
       options,
       value: andThen(() => this.#switch?.startupWait(true), check),
-      awaited: () => `the schema of type ${showText(entry.type)}`,
+      awaited: () =>
+        isChecking ? `the schema of type ${showText(entry.type)}` : 'this member to learn which version is in force',
       pass: (kept) => {
         if (this.#switch === undefined) return next(kept, options);
         const isStamped = this.#switch.state?.needsStamp(kept.type) === true;
