@@ -103,7 +103,7 @@ const cases: Readonly<Record<string, (t: ExecutionContext, it: Entrance) => Prom
       [['balanse', 'ada'], /"balanse" does not exist on the member: .*its queries are: balance,/],
       [['constructor'], /does not exist/],
       [[undefined], /^query: name/],
-      [['balance', 'x'.repeat(2 ** 16)], /up to 64 KiB/],
+      [['balance', 'x'.repeat(2 ** 16)], /up to 63 KiB/],
       [['balance', () => {}], /only data can be encoded/],
       [['balance', 'ada', 'bob'], /takes one argument/],
       [['balance', 'ada', { consistency: 'lease' }], /^query\.consistency/],
