@@ -88,29 +88,32 @@ test.serial('createNode: prints why freeze fails, but not that the stop has ende
 });
 
 for (const [name, install] of Object.entries(loops)) {
-  test.serial(`createNode: prints the error that ends a ${name}, and health names that loop`, async (t) => {
+  test.serial(`createNode: prints the error of a ${name}, and health names that loop`, async (t) => {
     const lines = printed(t);
     const { clock, node } = await bare(audit(install));
     await clock.pass(1_000);
     t.regex(lines.join(), new RegExp(`audit: ${name} has failed: Error: boom`));
     const health = await clock.run(node.health());
     t.like(health, { isHealthy: true, details: [{ code: 'loopEnded' }] });
-    t.regex(health.problems.join(), new RegExp(`no longer runs: audit: ${name}$`));
+    t.regex(health.problems.join(), new RegExp(`is tried again: audit: ${name}$`));
     await clock.run(node.stop());
   });
 
-  test.serial(`startNode, connect: an ended ${name} is in the log and in health, and not on the console`, async (t) => {
-    const lines = printed(t);
-    const cluster = await new MemberCluster(['a']).startAll(undefined, { decorations: [audit(install)] });
-    const client = await cluster.connect();
-    await cluster.clock.pass(20_000);
-    for (const each of [cluster.node('a'), client])
-      t.like(await cluster.clock.run<object>(each.health()), { isHealthy: true, details: [{ code: 'loopEnded' }] });
-    t.regex(cluster.warnings.join('\n'), /Error: boom.*no longer runs: audit/s);
-    await cluster.clock.run(client.stop());
-    await cluster.stop('a');
-    t.deepEqual(lines, []);
-  });
+  test.serial(
+    `startNode, connect: a failing ${name} is in the log and in health, and not on the console`,
+    async (t) => {
+      const lines = printed(t);
+      const cluster = await new MemberCluster(['a']).startAll(undefined, { decorations: [audit(install)] });
+      const client = await cluster.connect();
+      await cluster.clock.pass(20_000);
+      for (const each of [cluster.node('a'), client])
+        t.like(await cluster.clock.run<object>(each.health()), { isHealthy: true, details: [{ code: 'loopEnded' }] });
+      t.regex(cluster.warnings.join('\n'), /Error: boom.*is tried again: audit/s);
+      await cluster.clock.run(client.stop());
+      await cluster.stop('a');
+      t.deepEqual(lines, []);
+    },
+  );
 }
 
 test.serial('startNode, connect: logger: false prints nothing', async (t) => {
@@ -178,3 +181,24 @@ for (const isAlone of [false, true])
     for (const line of cluster.warnings) t.regex(line, /was removed.*\. Stop it, or call members\.add/);
     for (const id of isAlone ? ['c'] : ['c', 'b', 'a']) await cluster.stop(id);
   });
+
+test('startNode: a poll that appends goes on after an outage of 36 s, and its problem ends', async (t) => {
+  let count = 0;
+  const appending = audit(({ appendNoop, poll }) =>
+    poll(async () => {
+      await appendNoop();
+      count += 1;
+      return 1_000;
+    }),
+  );
+  const cluster = await new MemberCluster().startAll(undefined);
+  await cluster.restart('a', undefined, { decorations: [appending] });
+  cluster.network.cut('a');
+  await cluster.clock.pass(36_000);
+  t.regex(cluster.warnings.join('\n'), /audit: poll has failed: no majority/);
+  cluster.network.heal();
+  count = 0;
+  await cluster.clock.pass(20_000);
+  t.true(count > 5);
+  t.deepEqual((await cluster.clock.run(cluster.node('a').health())).problems, []);
+});

@@ -44,7 +44,7 @@ export interface RecentError {
  * `'workOverdue'`: no process takes a job or a tick that is due.
  * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job. `'jobsPaused'`: a kind of job is paused.
  * `'jobsHanging'`: a run goes on after its job was cancelled or replaced. `'runsAbandoned'`: a handler still works after its run was given up.
- * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
+ * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown in its last call.
  * `'snapshotsFailing'`: the latest snapshot has failed, so the log keeps growing. `'diskNearlyFull'`: less than the storage's reserve is free.
  * `'runsHanging'`: a run of a schedule is overdue. `'runsFailing'`: the latest run of a schedule has failed.
  * `'copiesDiffer'`: `verify` discards each state that the member fetches. `'clockWrong'`: the member's clock differs from those of the majority.

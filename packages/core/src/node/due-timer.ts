@@ -1,4 +1,5 @@
 import type { Clock, DueTimer } from '../contracts/index.ts';
+import type { LoopBackoff } from './loop-backoff.ts';
 
 /** A timer whose due time can change at any moment. It ends when its signal is aborted. */
 export class HostDueTimer implements DueTimer {
@@ -6,23 +7,23 @@ export class HostDueTimer implements DueTimer {
   readonly #signal: AbortSignal;
   readonly #dueAt: () => number;
   readonly #onDue: () => void;
-  readonly #onError: (error: unknown) => void;
+  readonly #backoff: LoopBackoff;
   #armedFor = Number.POSITIVE_INFINITY;
   #cancel = (): void => {};
   #isArmingSoon = false;
-  #isBroken = false;
+  #isPaused = false;
 
   constructor(
     { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
     dueAt: () => number,
     onDue: () => void,
-    onError: (error: unknown) => void,
+    backoff: LoopBackoff,
   ) {
     this.#clock = clock;
     this.#signal = signal;
     this.#dueAt = dueAt;
     this.#onDue = onDue;
-    this.#onError = onError;
+    this.#backoff = backoff;
     signal.addEventListener('abort', () => this.#cancel(), { once: true });
   }
 
@@ -44,28 +45,37 @@ export class HostDueTimer implements DueTimer {
   }
 
   #arm(): void {
+    if (this.#isPaused) return;
     const dueAt = this.#dueAt();
     if (dueAt >= this.#armedFor) return;
     this.#cancel();
     this.#armedFor = dueAt;
-    this.#cancel = this.#clock.after(Math.max(dueAt - this.#clock.now(), 0), () => this.#guard(() => this.#goOff()));
+    this.#goOffAfter(Math.max(dueAt - this.#clock.now(), 0));
+  }
+
+  #goOffAfter(delayMs: number): void {
+    this.#cancel = this.#clock.after(delayMs, () => this.#guard(() => this.#goOff()));
   }
 
   #goOff(): void {
+    this.#isPaused = false;
     if (this.#dueAt() <= this.#clock.now()) this.#onDue();
     this.#armedFor = Number.POSITIVE_INFINITY;
     this.#arm();
+    // An `arm` within `onDue` may have failed.
+    if (!this.#isPaused) this.#backoff.succeeded();
   }
 
-  /** Ends the timer if a callback throws. Otherwise the timer would stay due and fire in an endless loop. */
+  /** Pauses the timer if a callback throws. Otherwise the timer would stay due and fire in an endless loop. */
   #guard(call: () => void): void {
-    if (this.#signal.aborted || this.#isBroken) return;
+    if (this.#signal.aborted) return;
     try {
       call();
     } catch (error) {
-      this.#isBroken = true;
+      this.#isPaused = true;
       this.#cancel();
-      this.#onError(error);
+      const delayMs = this.#backoff.failed(error);
+      if (!this.#signal.aborted) this.#goOffAfter(delayMs);
     }
   }
 }

@@ -223,54 +223,72 @@ test('dueTimer: fires at the current due time, even if that time has changed, an
   t.is(at.length, 3);
 });
 
-test('H65: dueTimer: ends and reports the error if one of its functions throws', async (t) => {
+const cause = new Error('it broke');
+const failingLoops: Readonly<Record<string, (host: InternalHost, call: () => number) => void>> = {
+  'poll: a function that throws': ({ poll }, call) => poll(call),
+  'poll: a function that rejects': ({ poll }, call) => poll(async () => call()),
+  'dueTimer: a failing onDue': ({ clock, dueTimer }, call) => {
+    let dueAt = clock.now();
+    const onDue = (): void => {
+      timer.arm();
+      dueAt = clock.now() + call();
+    };
+    const timer = dueTimer(() => dueAt, onDue);
+    timer.armSoon();
+  },
+};
+
+for (const [title, start] of Object.entries(failingLoops))
+  test(`H65: ${title} is reported, and is called again after a backoff that ends with a success`, async (t) => {
+    const { cluster, hosts } = await withHosts();
+    const host = hostOf(hosts, 0);
+    const codes = async () => (await cluster.clock.run(cluster.node('a').health())).details.map(({ code }) => code);
+    const times: number[] = [];
+    start(host, () => {
+      times.push(host.clock.now());
+      if (times.length <= 7 || times.length === 9) throw cause;
+      return times.length === 8 ? 50 : 1e6;
+    });
+    await cluster.clock.pass(10_000);
+    t.deepEqual(await codes(), ['loopEnded']);
+    await cluster.clock.pass(100_000);
+    t.deepEqual(
+      times.slice(1).map((time, at) => time - (times[at] as number)),
+      [1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 30_000, 50, 1_000],
+    );
+    t.deepEqual(await codes(), []);
+    t.deepEqual(
+      cluster.events('a', 'hookError').map(({ hook, error }) => [hook, error]),
+      Array(8).fill([`opened: ${title.split(':')[0]}`, cause]),
+    );
+    await cluster.stopAll();
+  });
+
+test('H65: dueTimer: a failing dueAt is not called again during its backoff, and a stop ends the backoff', async (t) => {
   const { cluster, hosts } = await withHosts();
-  const cause = new Error('it broke');
   let calls = 0;
   const broken = (): number => {
     calls += 1;
     throw cause;
   };
-  const { clock, dueTimer } = hostOf(hosts, 0);
-  const soon = clock.now() + 10;
-  const timers = [dueTimer(broken, () => {}), dueTimer(() => soon, broken), dueTimer(broken, () => {})];
-  timers[0]?.arm();
-  timers[1]?.arm();
-  timers[2]?.armSoon();
-  await cluster.clock.pass(1_000);
-  for (const timer of timers) timer.arm();
-  await cluster.clock.pass(1_000);
-  t.is(calls, 3);
-  t.deepEqual(
-    cluster.events('a', 'hookError').map(({ hook, error }) => [hook, error]),
-    Array.from({ length: 3 }, () => ['opened: dueTimer', cause]),
-  );
+  const timer = hostOf(hosts, 0).dueTimer(broken, () => {});
+  timer.arm();
+  timer.arm();
+  await cluster.clock.pass(900);
+  t.is(calls, 1);
+  await cluster.clock.pass(200);
+  t.is(calls, 2);
+  await cluster.clock.run(cluster.node('a').stop());
+  t.is(cluster.pending('a'), 0);
   await cluster.stopAll();
 });
 
-test('H65: poll: stops polling and reports the error if the function throws or returns an invalid delay', async (t) => {
+test('H65: poll: reports an invalid delay, and does not spin', async (t) => {
   const { cluster, hosts } = await withHosts();
-  const a = hostOf(hosts, 0);
-  const cause = new Error('poll broke');
-  let calls = 0;
-  a.poll(() => {
-    calls += 1;
-    throw cause;
-  });
-  a.poll(async () => {
-    calls += 1;
-    throw cause;
-  });
-  a.poll(() => {
-    calls += 1;
-    return Number.NaN;
-  });
-  await cluster.clock.pass(1_000);
-  t.is(calls, 3);
-  t.deepEqual(
-    cluster.events('a', 'hookError').map(({ hook }) => hook),
-    ['opened: poll', 'opened: poll', 'opened: poll'],
-  );
+  hostOf(hosts, 0).poll(() => Number.NaN);
+  await cluster.clock.pass(900);
+  t.like(cluster.events('a', 'hookError'), [{ hook: 'opened: poll', error: { code: 'PAXAKOS_INVALID' } }]);
+  t.is(cluster.events('a', 'hookError').length, 1);
   await cluster.stopAll();
 });
 

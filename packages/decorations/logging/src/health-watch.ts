@@ -32,7 +32,7 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   snapshotsFailing: { graceMs: 0, ended: 'this node stores snapshots again' },
   diskNearlyFull: { graceMs: 0, calmMs: 20_000, ended: 'the disk has free space again' },
   statesDiffer: { graceMs: 4_000, ended: 'this node no longer knows of a different state' },
-  loopEnded: { graceMs: 0, ended: '' },
+  loopEnded: { graceMs: 0, ended: 'the loops of all decorations run again' },
   voterBehind: { graceMs: 4_000, ended: 'the cluster no longer waits for a voter that is behind' },
   slowDisk: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the disk' },
   busyPool: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the thread pool' },

@@ -1,9 +1,9 @@
-// Goal: a replica shows a loop that has ended in the thread of its member. Method: a real replica, whose member module has such a decoration.
+// Goal: a replica shows a loop that fails in the thread of its member. Method: a real replica, whose member module has such a decoration.
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
 
-test('startReplica: an ended poll is in the log and in health', async (t) => {
+test('startReplica: a failing poll is in the log and in health', async (t) => {
   const lines: string[] = [];
   const note = (_: object, line: string): void => void lines.push(line);
   const member = new URL('../ended-loop.js', import.meta.url);

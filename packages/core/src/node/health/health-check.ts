@@ -10,6 +10,7 @@ import { escapeText } from '../../contracts/index.ts';
 import type { IncarnationId } from '../../contracts/numbers.ts';
 import { causesText, thrownText } from '../../internal/index.ts';
 import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
+import type { LoopBackoff } from '../loop-backoff.ts';
 import { floorProblem } from '../members/format-floor.ts';
 import { loopProblem, problem, tolerated } from '../runtime/health-problem.ts';
 import { AppendFailures } from './append-failures.ts';
@@ -25,23 +26,19 @@ import { cannotVote, greatestCommittedOf, nextEpochOf } from './voter-progress.t
 /** Carries out `node.health`: probes the other members, and gathers the problems of the node, of its cluster and of its decorations. */
 export class HealthCheck {
   readonly finders: Set<() => DecorationProblem | undefined> = new Set([
-    () => loopProblem(this.#endedLoops),
+    () => loopProblem(Array.from(this.failingLoops, ({ name }) => name)),
     () => spaceProblem(this.#core.options.storage.lowSpace),
     () => snapshotProblem(this.#core.snapshots.failure),
   ]);
   readonly failures: AppendFailures;
   readonly slowStorage: SlowStorage;
-  readonly #endedLoops = new Set<string>();
+  readonly failingLoops: Set<LoopBackoff> = new Set();
   readonly #core: HealthParts;
 
   constructor(core: HealthParts) {
     this.#core = core;
     this.failures = new AppendFailures(core);
     this.slowStorage = new SlowStorage(core);
-  }
-
-  noteEndedLoop(name: string): void {
-    this.#endedLoops.add(name);
   }
 
   async run(given: HealthOptions = {}): Promise<Health> {

@@ -54,15 +54,15 @@ export const removedProblem = (code: 'notMember' | 'noMajority', message: string
 });
 
 /**
- * Returns the problem that a `poll` or a `dueTimer` of a decoration has thrown, and no longer runs. The node still counts as healthy, because it
+ * Returns the problem that a `poll` or a `dueTimer` of a decoration has thrown in its last call. The node still counts as healthy, because it
  * serves calls, and the same code may throw on all members at once. The message does not quote the error, because clients get it too.
  */
-export function loopProblem(ended: ReadonlySet<string>): DecorationProblem | undefined {
-  if (ended.size === 0) return undefined;
+export function loopProblem(names: readonly string[]): DecorationProblem | undefined {
+  if (names.length === 0) return undefined;
   return {
     code: 'loopEnded',
-    message: `a loop of a decoration has thrown, and no longer runs: ${[...ended].join(', ')}`,
-    remedy: 'correct the error of its hookError event, which the log shows, and restart the node',
+    message: `a loop of a decoration has thrown, and is tried again: ${[...new Set(names)].join(', ')}`,
+    remedy: 'remove the cause of its hookError event, which the log shows',
     isTolerated: true,
   };
 }
