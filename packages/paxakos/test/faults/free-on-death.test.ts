@@ -51,7 +51,7 @@ test.serial(
       SteeredReplica.start(t, { storage, locks, canHost: false }),
     ]);
     const lifeSockets = (): number =>
-      readdirSync(storage, { recursive: true }).filter((name) => /life-/.test(`${name}`)).length;
+      readdirSync(storage, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('life-')).length;
     await tidy.call('stop');
     t.is(lifeSockets(), 2);
 
