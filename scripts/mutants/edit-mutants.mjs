@@ -16,7 +16,14 @@ export const editMutants = [
   ),
   ...of(
     'edit-guard',
-    ['H108 an unchanged program is refused', ' && this.#journal.former.code !== code', '', 'an unchanged program'],
+    ['H108 an unchanged program is tried', ' && this.#journal.former.code !== code', '', 'without a mismatch'],
+    ['H108 another setting passes', 'this.#mayTry = !this.#isEdited;', 'void 0;', 'another setting'],
+    [
+      'H108 another setting passes for the last entry',
+      'sample === undefined || isRep',
+      '!sample && !!sample && isRep',
+      'another setting',
+    ],
     ['H108 any consent counts', '!rounds.includes(String(round))', "rounds[0] === ''", 'a consent'],
     ['H108 an edit that loses a value passes', 'isProven = this.#isEdited ||', 'isProven =', 'from a conversion'],
     [
@@ -56,7 +63,12 @@ export const editMutants = [
     'false',
     'foreign record',
   ]),
-  ...of('thaw-trial', ['H108 a conversion counts as a loss', 'leaves.every(isIgnored)', 'true', 'from a conversion']),
+  ...of('thaw-change', [
+    'H108 a conversion counts as a loss',
+    'isReplaced(leaves) ?',
+    '!isReplaced ?',
+    'from a conversion',
+  ]),
   ...of('freeze-trial', [
     'H108 a forgetful freeze passes its trial',
     'repeated(sample, true)',

@@ -266,3 +266,54 @@ test('H118 check: names the map, the count and the first keys whose values a sch
     t.regex(run.out + run.err, pattern);
   }
 });
+
+/** Keeps its orders in SQLite, and skips the rounds that the file already has. */
+const inSqlite = `
+  import { DatabaseSync } from 'node:sqlite';
+  import { defineMember } from 'paxakos';
+  const db = new DatabaseSync(import.meta.dirname + '/orders.db', { timeout: 60_000 });
+  db.exec('PRAGMA synchronous = OFF; CREATE TABLE IF NOT EXISTS orders (round); CREATE TABLE IF NOT EXISTS applied (round)');
+  const applied = () => db.prepare('SELECT coalesce(max(round), 0) AS round FROM applied').get().round;
+  const orders = () => ({
+    apply(entry, { round }) {
+      if (round > applied()) db.exec('BEGIN; INSERT INTO orders VALUES (' + round + '); INSERT INTO applied VALUES (' + round + '); COMMIT');
+    },
+    freeze: () => ({ round: applied() }),
+  });
+  const thaw = ({ round }) => (db.prepare('INSERT INTO applied VALUES (?)').run(round ?? 0), orders());
+  export const state = { create: orders, thaw };
+  export const member = defineMember({ state, queries: { all: (state) => state.freeze() } });
+  export const reader = () => {};
+  export async function act(node) {
+    for (const step of process.env.STEPS.split(' ')) {
+      if (step === 'book') await (await node.append({ id: crypto.randomUUID(), type: 'book' })).applied();
+      if (step === 'show') console.error('shown', db.prepare('SELECT count(*) AS count FROM orders').get().count);
+      if (step.startsWith('SIG')) process.kill(process.pid, step);
+    }
+  }`;
+
+/** The seats, with a fee from the environment, and with the free seats as the outcome. */
+const withFee = seats.replace('free -= count;', 'return (free -= count + Number(process.env.FEE));');
+
+for (const entrance of cases(['replica'], ['state', 'member'])) {
+  test(`H108 ${entrance}: a table in SQLite stays whole after SIGKILL, also after a harmless edit`, async (t) => {
+    const { run, write } = shopOf(t, entrance);
+    write('seats.mjs', inSqlite);
+    await run('book book SIGTERM');
+    await run('book book SIGKILL');
+    await run('SIGKILL');
+    t.regex(await run('book book show SIGKILL'), /shown 6/);
+    write('seats.mjs', `${inSqlite} // a comment`);
+    t.regex(await run('book book show SIGTERM'), /shown 8/);
+  });
+
+  test(`H108 ${entrance}: refuses another fee after SIGKILL, and starts with the former one`, async (t) => {
+    const { run, write } = shopOf(t, entrance);
+    write('seats.mjs', withFee);
+    await run('book SIGKILL', { FEE: '1' });
+    const refusal = await run('show SIGTERM', { FEE: '5' });
+    // On a slow machine, an idle snapshot may precede the kill, and then no entry is replayed.
+    t.regex(refusal, /now returns another outcome.*settings|shown \[39,/);
+    t.regex(await run('show SIGTERM', { FEE: '1' }), /shown \[39,/);
+  });
+}

@@ -1,5 +1,5 @@
-// Hashes the application's source code, to detect whether it was edited since the last run. If the hash is unchanged, `EditGuard` never refuses the
-// start. A changed hash alone refuses nothing: it only makes the guard check whether the new code gives different results.
+// Hashes the application's source code, to detect whether it was edited since the last run. A changed hash alone refuses nothing:
+// it only makes the guard check whether the new code gives different results.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';

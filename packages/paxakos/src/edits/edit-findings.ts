@@ -28,6 +28,8 @@ export const differenceText = ({ round, type, what }: Difference): string => `${
  */
 export const wayBack = {
   replay: 'Start the former code and end it with stop()',
+  setting: 'The code is the same, so start it with its former settings and files, and let the handlers read none',
+  untried: 'Start again, to find out whether a setting or only chance is the cause',
   rule: 'Start the former code, because members with different rules diverge',
   thaw: 'Start the former code, and keep it even after a stop(), or let thaw read the stored form',
 } as const;
@@ -40,13 +42,13 @@ export function refusal(
   cause?: unknown,
 ): StateEditedError {
   const ways = `${way}; or ${newVersion}; or accept other results with ${consentVariable}=${round}`;
-  const message = `the code of the state does not fit its data: ${problem}. ${directory} is unchanged. ${ways}`;
+  const message = `the code of the state does not fit its data: ${problem}. The data in ${directory} is unchanged. ${ways}`;
   return new StateEditedError(round, message, cause === undefined ? undefined : { cause });
 }
 
 export function lastingTrial(directory: string, round: RoundNum): StateEditedError {
   const problem =
-    'the code of the state was edited, and cannot be tried, because thaw keeps data of an earlier state, as in a variable of its module';
+    'the code of the state cannot be tried, because thaw keeps data of an earlier state, as in a variable of its module';
   const ways = 'Let thaw replace all data; or start without trials, with PAXAKOS_FLAG_EDIT_GUARD=off';
   return new StateEditedError(round, `${problem}. ${directory} is unchanged. ${ways}`);
 }

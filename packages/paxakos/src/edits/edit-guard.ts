@@ -24,14 +24,13 @@ import { formerStates, keepFormerState } from './former-states.ts';
 import { forgottenBy } from './freeze-trial.ts';
 import { idleSnapshots } from './idle-snapshots.ts';
 import { Journal } from './journal.ts';
-import type { Sample } from './journal-format.ts';
+import type { JournalHead, Sample } from './journal-format.ts';
 import { rehearseLog } from './log-rehearsal.ts';
 import { nextMillisecond } from './next-millisecond.ts';
-import { ownForm, versionKey } from './own-form.ts';
-import { type Difference, rehearseSamples } from './rehearsal.ts';
+import { type Difference, isRepeatable, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
+import { type Initials, misreadKind, type ThawChange, thawChange } from './thaw-change.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
@@ -41,8 +40,14 @@ import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
  */
 const idleSnapshotBytesMax = 1024 * 1024;
 
-/** A state with maps, which records the jobs that its handlers plan. */
-type Planning = { readonly handlerJobs?: { readonly calls: readonly unknown[] } };
+/** The type of the entry that switches the state to a new version. After a switch, the frozen state is inside a wrapper with this key. */
+const versionKey = 'paxakos/version';
+
+/** A state that contains the application's one. With maps, it records the jobs that the handlers plan. */
+interface Container {
+  readonly handlerJobs?: { readonly calls: readonly unknown[] };
+  replace(own: AnyState): void;
+}
 
 export interface GuardParts {
   readonly copies: StateCopies;
@@ -54,6 +59,8 @@ export interface GuardParts {
   readonly code: string;
   readonly first: AnyState | undefined;
   readonly initial: unknown;
+  /** The frozen initial state of each version of the member. */
+  readonly initials: readonly unknown[];
   /** True if the state comes from `defineMember`. */
   readonly isDefined: boolean;
   /** The round and the size of the snapshot in the storage. Both are 0 if there is no snapshot. */
@@ -65,11 +72,12 @@ export interface GuardParts {
  * would replay the log with the new code, and silently change results that callers have already received.
  *
  * The guard records the outcome of each entry in a `Journal`. If the code has changed at the next start, it replays the recorded entries
- * on a copy of the state (a "trial"), and compares the outcomes. It also checks whether `thaw` loses stored values.
+ * on a copy of the state (a "trial"), and compares the outcomes. With the same code, it does so only after the node's own replay has met another
+ * outcome. It also checks whether `thaw` loses stored values.
  *
  * One guard serves one run of a node. The calls come in this order: `open`; `create` or `thaw`; `apply` for each replayed entry;
- * `install`; then `apply` and `stored` while the node runs; and `close`. Invariant: the guard refuses a start only if the code has
- * changed or `thaw` ignores the whole state, and only before any data in the directory is modified.
+ * `install`; `finishReplay`; then `apply` and `stored` while the node runs; and `close`. Invariants: `thaw` gets only states that `freeze` has returned, and
+ * a refusal leaves the stored state and the entries as they are.
  */
 export class EditGuard {
   readonly #parts: GuardParts;
@@ -79,6 +87,8 @@ export class EditGuard {
   /** True if the previous run in this directory had different code. False if there is no journal to compare with. */
   readonly #isEdited: boolean;
   readonly #formerSamples: readonly Sample[];
+  readonly #initials: Initials;
+  readonly #loadJournal: () => Journal;
   /** `#initial` is the encoded initial state, or `undefined` if that state is large. `#kind` names its type, such as "a number" or "an array". */
   readonly #initial: Uint8Array | undefined;
   readonly #kind: string;
@@ -95,21 +105,34 @@ export class EditGuard {
   #rewound: AnyState | undefined;
   #isNewDirectory = false;
   #hasThrown = false;
-  /** The application's state after the most recent entry. */
+  /** The application's state after the most recent entry, and the node's whole state, which may be the same. */
   #state: AnyState | undefined;
+  #whole: AnyState | undefined;
+  /** True if another outcome calls for a trial, because none has run, and one is possible. */
+  #mayTry = false;
+  /** The first other outcome of the node's replay, while its trial is due. */
+  #mismatch: EditFinding | undefined;
+  /** The refusal of an entry that the node has replayed only after its start. */
+  #lateRefusal: unknown;
 
   constructor(parts: GuardParts) {
-    const { code, directory, initial, log, stored } = parts;
+    const { code, copies, directory, initial, log, stored } = parts;
     const unwritten = 'the outcomes cannot be recorded, so an edit of the state may go unnoticed';
     const onError = (err: unknown): void => void log.limited('warn', unwritten, { code: 'stateEdited', err });
     this.#parts = parts;
-    this.#initial = parts.copies.encode(initial);
-    this.#kind = kindOf(this.#initial ? attempt(() => parts.copies.recoded(initial)) : initial);
-    this.#journal = new Journal(
-      directory,
-      { version: 1, code, fields: fieldsOf(initial).slice(0, 100), kind: this.#kind, after: stored.round },
-      onError,
-    );
+    this.#initial = copies.encode(initial);
+    this.#kind = kindOf(this.#initial ? attempt(() => copies.recoded(initial)) : initial);
+    const initials = copies.encode(parts.initials)?.toBase64();
+    const fields = fieldsOf(initial).slice(0, 100);
+    const head: JournalHead = { version: 1, code, fields, kind: this.#kind, initials, after: stored.round };
+    this.#loadJournal = () => new Journal(directory, head, onError);
+    this.#journal = this.#loadJournal();
+    const decoded = (text: string | undefined): unknown[] | undefined =>
+      attempt(() => copies.decode(Uint8Array.fromBase64(text as string)) as unknown[]);
+    this.#initials = {
+      former: decoded(this.#journal.former?.initials) ?? [],
+      present: decoded(initials) ?? parts.initials,
+    };
     this.#formerSamples = [...this.#journal.samples.values()];
     this.#sampler = new Sampler(parts.copies, parts.clock);
     this.#isEdited = this.#journal.former !== undefined && this.#journal.former.code !== code;
@@ -118,22 +141,26 @@ export class EditGuard {
 
   /** Runs before the node has a state. Rejects if edited code would replay the log differently. */
   async open({ hasBackup, hasPeers }: { readonly hasBackup: boolean; readonly hasPeers: boolean }): Promise<void> {
+    // A node that was restored from a backup, and has no snapshot yet, allows no trial: its log does not start from the initial state.
+    if (hasBackup && this.#parts.stored.bytesLength === 0) return;
+    this.#mayTry = !this.#isEdited;
+    if (this.#isEdited) await this.#try(this.#journal, hasPeers ? this.#formerSamples : [], wayBack.replay);
+  }
+
+  /** Replays the recorded entries and the samples on copies. `way` is the advice if an entry has another result. */
+  async #try(journal: Journal, samples: readonly Sample[], way: string): Promise<void> {
     const { copies, directory, storage, stored } = this.#parts;
-    const samples = hasPeers ? this.#formerSamples : [];
-    // Skip the trial replay if the code is unchanged. Also skip it for a node that was restored from a backup and has no snapshot yet: the trial
-    // would start from the initial state, but that node's log starts from the backup.
-    if (!this.#isEdited || (hasBackup && stored.bytesLength === 0)) return;
-    if (this.#journal.outcomes.length + samples.length === 0) return;
+    if (journal.outcomes.length + samples.length === 0) return;
     // The trials below apply entries to copies of the state. If the state keeps its data in module variables, a copy could change the real data. To
     // detect that, thaw the initial state before and after the trials, and compare the two results.
     const rewound = (): string | undefined => copies.freeze(this.#rewind() as AnyState)?.join();
     const before = rewound();
-    const found = await rehearseLog(copies, storage, this.#journal);
+    const found = await rehearseLog(copies, storage, journal);
     this.#ruleChange = await rehearseSamples(copies, samples);
     const after = rewound();
     nextMillisecond();
     if (after !== before && after === rewound()) throw lastingTrial(directory, stored.round + 1);
-    if (found !== undefined) this.#refuse(found.round, differenceText(found), wayBack.replay, found.cause);
+    if (found !== undefined) this.#refuse(found.round, differenceText(found), way, found.cause);
     this.#rewind();
   }
 
@@ -170,48 +197,47 @@ export class EditGuard {
     return copies.factory.create();
   }
 
-  /**
-   * Thaws the node's state, and records which stored values the application's `thaw` has lost or converted. Finding those values takes further calls
-   * of `thaw`, so it is done only if the thawed state differs from the stored one.
-   */
+  /** Thaws the node's state, and records which stored values the application's `thaw` has lost or converted. */
   thaw(frozen: unknown): AnyState {
-    const { code, copies: whole, initial } = this.#parts;
+    const { code, copies, initial } = this.#parts;
     const { former } = this.#journal;
-    const { copies, stored, formOf } = ownForm(whole, frozen);
-    const [wholeBytes, bytes] = [whole.encode(frozen), copies.encode(stored)];
+    const isWrapped = versionKey in Object(frozen);
+    const unwrapped = (whole: unknown): unknown => (isWrapped ? Object(whole).state : whole);
+    const formOf = (state: AnyState): unknown => unwrapped(state.freeze());
+    const bytes = copies.encode(frozen);
     const isStarting = this.#host === undefined;
-    const isForeign = !isStarting || former?.code !== code;
-    const renamed = isForeign && !wholeBytes ? attempt(() => tryRenamedFields(copies, stored, initial)) : undefined;
-    const result = whole.factory.thaw(frozen);
+    const result = copies.factory.thaw(frozen);
+    if (isThenable(result)) this.#mayTry = false;
     // If the application's `freeze` is asynchronous, skip the checks: they need the frozen state at once, to compare it with the stored one.
     if (isThenable(initial)) return result;
     return afterThaw(result, (thawed) => {
       let state = thawed;
+      let stored = unwrapped(frozen);
       this.#canThaw = true;
-      this.#thawChange = renamed;
-      // The exact check below thaws copies of the state, and cannot wait for a promise. For a large state or an asynchronous `thaw`, only compare
-      // this one result with the stored value.
-      if (wholeBytes === undefined || bytes === undefined || isThenable(result)) {
-        if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
-      } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
-        this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
-        state = whole.thaw(wholeBytes);
+      this.#thawChange = undefined;
+      // A second `thaw` would be slow for a large state, and cannot wait for a promise.
+      if (bytes === undefined || isThenable(result)) {
+        if (!isStarting || former?.code !== code)
+          this.#thawChange = attempt(() => thawChange(stored, formOf(state), this.#initials));
+      } else if (!isDeepStrictEqual(copies.freeze(state), bytes)) {
+        const twin = attempt(() => copies.recoded(formOf(state)));
+        nextMillisecond();
+        state = copies.thaw(bytes);
+        // Decode again, because `thaw` may have changed its argument.
+        stored = unwrapped(copies.decode(bytes));
+        this.#thawChange = attempt(() => thawChange(stored, copies.recoded(formOf(state)), this.#initials, twin));
       }
       const form = this.#thawChange && attempt(() => formOf(state));
       // Detect a `thaw` that has ignored the stored data: its result equals the initial state, or has none of the stored values. The second test is
       // needed because an initial state that contains a timestamp never equals an earlier initial state.
       this.#isThawedBlank =
         form !== undefined &&
-        (isDeepStrictEqual(
-          attempt(() => whole.encode(form)),
-          this.#initial ?? null,
-        ) ||
-          hasNoLeafOf(form, stored));
+        (isDeepStrictEqual(copies.encode(form), this.#initial ?? null) || hasNoLeafOf(form, stored));
       // Compare the kind of the stored state (number, array, object) with that of the initial state, but only if an edit may have changed the
       // initial kind, because entries can change the kind legitimately. Skip this after a switch to a new `version` of the member definition,
       // because the initial state then belongs to an earlier version.
       const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
-      if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
+      if (isOtherKind && !isWrapped) this.#thawChange ??= misreadKind(frozen, this.#kind);
       return state;
     });
   }
@@ -231,14 +257,64 @@ export class EditGuard {
       if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
       throw error;
     }
-    const digest = resultDigestOf(outcome, state === own ? undefined : (state as Planning).handlerJobs?.calls);
-    const isSame = this.#journal.add(round, idDigestOf(id), digest, complete?.(digest));
-    if (!isSame && !this.#findings.has('accepted') && !this.#findings.has('replay'))
-      this.#report(otherReplay(round, type));
-    if (type === versionKey) this.#journal.dropSamples();
+    const digest = resultDigestOf(
+      outcome,
+      state === own ? undefined : (state as AnyState & Container).handlerJobs?.calls,
+    );
+    const idDigest = idDigestOf(id);
+    const sample = complete?.(digest);
     this.#state = own;
+    this.#whole = state;
+    if (this.#journal.differs(round, idDigest, digest)) this.#onMismatch(round, type, sample);
+    this.#journal.add(round, idDigest, digest, sample);
+    if (type === versionKey) this.#journal.dropSamples();
     this.#onEntry?.(round);
     return outcome;
+  }
+
+  /**
+   * Handles an entry whose outcome is not the recorded one. The log shows only 50 ms late that an entry is committed, so the node may replay its last
+   * entries after its start. Nobody must see their results then, so their trial runs at once, and a refusal makes the node discard its state.
+   */
+  #onMismatch(round: RoundNum, type: string, sample: Sample | undefined): void {
+    if (this.#findings.has('accepted') || this.#findings.has('replay')) return;
+    if (!this.#mayTry || this.#canThaw === false) return this.#report(otherReplay(round, type));
+    this.#mismatch ??= otherReplay(round, type);
+    if (this.#host === undefined) return;
+    try {
+      // A large state has no sample. The next start knows that the entry is committed, and tries it.
+      if (sample === undefined || isRepeatable(this.#parts.copies, sample)) {
+        const problem = differenceText({ round, type, what: 'returns another outcome or plans other jobs' });
+        this.#refuse(round, problem, sample === undefined ? wayBack.untried : wayBack.setting);
+      }
+    } catch (error) {
+      this.#lateRefusal = error;
+      // Each replayed entry has cut the later outcomes from the file, but the next start needs them.
+      this.#journal.begin();
+      throw error;
+    }
+    this.#endTrial(this.#host, sample?.after);
+  }
+
+  /** Reports a mismatch that its trial has let pass. Thaws the node's state once more, because the program may use the one that was thawed last. */
+  #endTrial(host: InternalHost, bytes: Uint8Array | undefined): void {
+    const { copies } = this.#parts;
+    if (!this.#findings.has('accepted')) this.#report(this.#mismatch as EditFinding);
+    const copy = bytes && attempt(() => copies.thaw(bytes));
+    if (copy === undefined || !isDeepStrictEqual(copies.freezeWhole(copy), bytes)) return;
+    const whole = this.#whole as AnyState & Container;
+    if (whole !== this.#state || copies.viewOf(whole) !== whole) whole.replace(copies.viewOf(copy));
+    // Keep a state that the program has made with `coordinated`, because the maps observe it.
+    else if (!('handlerJobs' in whole)) host.replaceState(copy);
+  }
+
+  /** Lets a sole voter replay the entries of its last moment, which needs no other member, so that a refusal of them is one of the start. */
+  async finishReplay(): Promise<void> {
+    const node = this.#host?.node;
+    const isSole = node?.members.all.every(({ id, votes }) => (id === node.id) === (votes !== false));
+    if (isSole && this.#mayTry && this.#journal.isAhead)
+      await node?.read(() => {}, { consistency: 'linearizable' }).catch(() => {});
+    if (isSole && this.#lateRefusal !== undefined) throw this.#lateRefusal;
   }
 
   /**
@@ -251,6 +327,13 @@ export class EditGuard {
     // Refuse an asynchronous `freeze` only in a new directory. An existing directory must still start, by replaying its log.
     if (this.#isNewDirectory) syncResult('freeze', this.#parts.initial);
     if (this.#isNewDirectory) journal.reset(0);
+    if (this.#mismatch !== undefined) {
+      const bytes = this.#parts.copies.freezeWhole(this.#state as AnyState);
+      // A trial needs a way back to this state. The replay has overwritten the outcomes in memory, but not yet in the file.
+      if (bytes !== undefined) await this.#try(this.#loadJournal(), [], wayBack.setting);
+      this.#endTrial(host, bytes);
+    }
+    if (journal.isAhead) this.#sampler.refill();
     const change = this.#ruleChange;
     if (change !== undefined && host.node.members.all.length > 1)
       this.#refuse(change.round, changedRule(change).message, wayBack.rule, change.cause);

@@ -14,6 +14,7 @@ import { defineInternalDecoration } from '@paxakos/core/internal';
 import type { LoggerOption } from '@paxakos/logging';
 import { ProblemLog } from '@paxakos/logging/internal';
 import { type DefinedMember, definedKey } from '../member/member-definition.ts';
+import { chainOf } from '../member/member-versions.ts';
 import { loadedDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';
 import { attempt, StateCopies } from './state-copies.ts';
@@ -36,7 +37,8 @@ export interface GuardedParts {
   readonly decorations: readonly never[];
   /** Wraps the `state` option of the node. `isCombined` is true if that state contains locks or maps as well as the application's state. */
   observed(this: void, whole: Factory, isCombined: boolean): Factory;
-  equipped(this: void, node: PaxakosNode): PaxakosNode;
+  /** The last step of the start, which may still refuse it. */
+  equipped(this: void, node: PaxakosNode): Promise<PaxakosNode>;
 }
 
 type Combined = AnyState & { readonly wholeOwn: AnyState; coordinates(type: string): boolean };
@@ -51,6 +53,8 @@ function digestOfCode(plain: object, { member, callers }: GuardOptions): string 
 /** Wraps a state factory and a storage, so that an `EditGuard` checks each start for edited code. `storage` must come from `fsStorage`. */
 export function guardEdits(factory: Factory, storage: Storage, options: GuardOptions): GuardedParts {
   const { clock = systemClock, codec = jsonCodec, member, members, starting } = options;
+  const later = member === undefined ? [] : chainOf(member).slice(1);
+  const laterInitials = later.map(({ state }) => attempt(() => state?.create().freeze()));
   const first = attempt(() => factory.create());
   const code = digestOfCode(factory, options);
   const isDefined = member !== undefined;
@@ -64,15 +68,14 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
     const content = await storage.open();
     try {
       const log = new ProblemLog(options.logger, clock, String(options.id));
-      const ofCode = {
+      const initial = attempt(() => first?.freeze());
+      guard = new EditGuard({
         copies: new StateCopies(factory, codec),
         code,
         first,
-        initial: attempt(() => first?.freeze()),
+        initial,
+        initials: [initial, ...laterInitials],
         isDefined,
-      };
-      guard = new EditGuard({
-        ...ofCode,
         storage,
         directory: storage.name as string,
         clock,
@@ -109,7 +112,10 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
     }),
     storage: overriding(storage, { open, saveSnapshot, close }),
     decorations: [defineInternalDecoration()({ name: 'editGuard', install }) as never],
-    equipped,
+    async equipped(node) {
+      await guard?.finishReplay();
+      return recording(node);
+    },
     observed: (whole, isCombined) =>
       overriding(whole, {
         aroundApply(state: Combined, entry: AnyLogEntry, context) {
@@ -125,7 +131,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
  * Patches `node.append` to resolve two microtasks later, once the entry is applied and recorded in the journal. Otherwise, the caller could exit the
  * process before the outcome is recorded. The hook `aroundAppend` is not used for this, because it would validate each entry a second time.
  */
-function equipped(node: PaxakosNode): PaxakosNode {
+function recording(node: PaxakosNode): PaxakosNode {
   const early = node.append.bind(node);
   const same = <Value>(value: Value): Value => value;
   node.append = (entry, options) => early(entry, options).then(same).then(same);

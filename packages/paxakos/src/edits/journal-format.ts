@@ -14,6 +14,8 @@ export interface JournalHead {
   readonly fields: readonly string[];
   /** The kind of the initial state, such as `a number`. */
   readonly kind: string;
+  /** The encoded initial state of each version, in base64, if they are small. Absent if release 0.11 or an older one has written the file. */
+  readonly initials?: string | undefined;
   /** The file has the outcomes of the application's entries after this round, without a gap. */
   readonly after: RoundNum;
 }

@@ -70,6 +70,8 @@ export class Journal {
     const text = textOf(this.#path);
     const found = text === undefined ? undefined : attempt(() => parseJournal(text));
     this.former = found?.head;
+    // While the code is the same, keep the first initial states, which show whether `create` reads something that changes.
+    if (this.former?.code === head.code) this.#head = { ...head, initials: this.former.initials ?? head.initials };
     // Ignore a journal that is ahead of the stored snapshot. That happens if the process died before it stored a snapshot that it had installed.
     if (found === undefined || found.head.after > head.after) return;
     this.#outcomes = [...found.outcomes];
@@ -86,13 +88,23 @@ export class Journal {
     return this.#outcomes;
   }
 
-  /** Records an applied entry. Returns false if the same entry had a different outcome in the previous run. */
-  add(round: RoundNum, id: number, outcome: number, sample: Sample | undefined): boolean {
+  /** True if the previous run has applied entries that this run has not applied yet. */
+  get isAhead(): boolean {
+    return this.#applied < this.#outcomes.length;
+  }
+
+  /** Returns true if the next entry had another outcome in the previous run. */
+  differs(round: RoundNum, id: number, outcome: number): boolean {
+    const all = this.#outcomes;
+    const at = this.#applied;
+    return at < all.length && all[at] === round && all[at + 1] === id && all[at + 2] !== outcome;
+  }
+
+  add(round: RoundNum, id: number, outcome: number, sample: Sample | undefined): void {
     if (this.#applied >= outcomesMax * outcomeWidth) this.reset(round - 1);
     const all = this.#outcomes;
     const at = this.#applied;
     if (at < all.length && (all[at] !== round || all[at + 1] !== id)) all.length = at;
-    const isSame = at === all.length || all[at + 2] === outcome;
     if (at < all.length) this.samples.delete(round);
     all[at] = round;
     all[at + 1] = id;
@@ -105,7 +117,6 @@ export class Journal {
     // The flush is a microtask, so it runs after the whole batch is applied, but before callers receive their outcomes.
     if (!this.#isDue) void resolved.then(this.#flush);
     this.#isDue = true;
-    return isSame;
   }
 
   #keep(sample: Sample): void {

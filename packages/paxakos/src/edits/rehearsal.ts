@@ -54,6 +54,15 @@ export async function rehearseSamples(copies: StateCopies, samples: Iterable<Sam
   return undefined;
 }
 
+/** Returns true if the entry of a sample has its recorded outcome in each further trial. */
+export function isRepeatable(copies: StateCopies, sample: Sample): boolean {
+  for (let trial = 1; trial < trialsMax; trial += 1) {
+    nextMillisecond();
+    if (attempt(() => copies.apply(copies.thaw(sample.before), sample)) !== sample.outcome) return false;
+  }
+  return true;
+}
+
 /** Yields each difference with a key that identifies the new result. Stops after the first outcome that differs. */
 function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly Step[]): Generator<[string, Difference]> {
   for (const step of steps) {

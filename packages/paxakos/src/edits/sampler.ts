@@ -24,6 +24,12 @@ export class Sampler {
     this.#clock = clock;
   }
 
+  /** Allows a full burst of samples again. */
+  refill(): void {
+    this.#emptyAt = Number.NEGATIVE_INFINITY;
+    this.#isEmpty = false;
+  }
+
   /**
    * Starts a sample by freezing the state before `entry` is applied. Returns a function that completes the sample afterwards, or `undefined` if the
    * rate limit or the size of the state allows no sample.

@@ -24,7 +24,7 @@ export function attempt<Result>(work: () => Result): Result | undefined {
 
 /**
  * Creates throwaway copies of the state for trials. A program may keep a reference to the last state that `create` or `thaw` returned. So
- * make copies only before the node gets its real state, or after the node has stopped.
+ * after making copies, always thaw or create the node's real state.
  */
 export class StateCopies {
   readonly factory: StateFactory<AnyState>;
@@ -56,6 +56,11 @@ export class StateCopies {
 
   freeze(state: AnyState): Uint8Array | undefined {
     return attempt(() => this.encode(syncResult('freeze', state.freeze())));
+  }
+
+  /** Like `freeze`, but also for a large state. */
+  freezeWhole(state: AnyState): Uint8Array | undefined {
+    return attempt(() => new Uint8Array(this.codec.encode(syncResult('freeze', state.freeze()))));
   }
 
   thaw(bytes: Uint8Array): AnyState {

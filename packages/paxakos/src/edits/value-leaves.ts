@@ -15,10 +15,9 @@ export interface Leaf {
 /** An object with more than this many keys is treated as a collection of items, and not as a record with named fields. */
 const fieldsMax = 32;
 
-type AnyMap = Map<unknown, unknown> & { freeze?(): unknown };
+type AnyMap = Map<unknown, unknown>;
 
 const isMap = (value: unknown): value is AnyMap => typeof (value as AnyMap | undefined)?.get === 'function';
-const frozenMap = (map: AnyMap): unknown => map.freeze?.() ?? map;
 const isRecord = (value: unknown): value is object =>
   Object.prototype.toString.call(value) === '[object Object]' && !isMap(value);
 
@@ -49,17 +48,6 @@ export function* leavesOf(
   }
 }
 
-/** Returns a copy with only the first items of each collection. */
-export function shortened(value: unknown, itemsMax: number): unknown {
-  const first = (items: Iterable<[unknown, unknown]>, count: number): [unknown, unknown][] =>
-    [...items].slice(0, count).map(([key, item]) => [key, shortened(item, itemsMax)]);
-  if (Array.isArray(value)) return value.slice(0, itemsMax).map((item) => shortened(item, itemsMax));
-  if (isMap(value)) return frozenMap(new (value.constructor as MapConstructor)(first(value, itemsMax)));
-  if (!isRecord(value)) return value;
-  const fields = Object.entries(value);
-  return Object.fromEntries(first(fields, fields.length > fieldsMax ? itemsMax : fieldsMax));
-}
-
 export function valueAt(value: unknown, path: Path): unknown {
   const step = (from: unknown, key: unknown): unknown => {
     if (isMap(from)) return from.get(key) ?? (from.has(key) ? null : undefined);
@@ -70,28 +58,6 @@ export function valueAt(value: unknown, path: Path): unknown {
 
 export const hasLeaf = (value: unknown, leaf: Leaf): boolean =>
   isDeepStrictEqual(valueAt(value, leaf.path), leaf.value);
-
-/** Returns true if `one` and `other` have equal leaf values at the same paths. */
-export function isSame(one: unknown, other: unknown): boolean {
-  const covers = (outer: unknown, inner: unknown): boolean =>
-    [...leavesOf(inner)].every((leaf) => hasLeaf(outer, leaf));
-  return covers(one, other) && covers(other, one);
-}
-
-/** Returns a copy of `value` in which the item at `path` is replaced with `leaf`. If `leaf` is `undefined`, the item is removed instead. */
-export function withLeaf(value: unknown, path: Path, leaf: unknown): unknown {
-  if (path.length === 0) return leaf;
-  const [key, ...rest] = path;
-  const inner = withLeaf(valueAt(value, [key]), rest, leaf);
-  if (Array.isArray(value))
-    return inner === undefined ? value.toSpliced(key as number, 1) : value.with(key as number, inner);
-  const copy = isMap(value)
-    ? new (value.constructor as MapConstructor)(value)
-    : new Map(Object.entries(value as object));
-  if (inner === undefined) copy.delete(key as string);
-  else copy.set(key as string, inner);
-  return isMap(value) ? frozenMap(copy) : Object.fromEntries(copy);
-}
 
 export function hasNoLeafOf(value: unknown, other: unknown): boolean {
   for (const leaf of leavesOf(other, 1_000)) if (hasLeaf(value, leaf)) return false;

@@ -7,9 +7,7 @@ import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
 
-/**
- * The check for values that `thaw` loses is skipped if the frozen state has more than this many bytes, because the check thaws the state many times.
- */
+/** The check for values that `thaw` loses is skipped if the frozen state has more than this many bytes, because it blocks the member. */
 const trialBytesMax = 128 * 1024;
 
 /** The options of a node that concern the application's own state. */
@@ -35,15 +33,19 @@ interface OwnParts {
  */
 async function withThawTrials(versions: readonly MemberVersion[], codec: Codec): Promise<readonly MemberVersion[]> {
   if (versions.length === 1) return versions;
-  const [{ StateCopies }, { trySmallThaw }] = await Promise.all([
+  const [{ attempt, StateCopies }, { thawChange }] = await Promise.all([
     import('../edits/state-copies.ts'),
-    import('../edits/thaw-trial.ts'),
+    import('../edits/thaw-change.ts'),
   ]);
-  return versions.map((version) => ({
+  const all = versions.map((version) => new StateCopies(version.state, codec));
+  const present = all.map((copies) => attempt(() => copies.decode(copies.initial())));
+  return versions.map((version, at) => ({
     ...version,
     lostByThaw(frozen) {
-      const change =
-        frozen.length > trialBytesMax ? undefined : trySmallThaw(new StateCopies(version.state, codec), frozen);
+      const copies = all[at] as InstanceType<typeof StateCopies>;
+      if (frozen.length > trialBytesMax) return [];
+      const thawed = (): unknown => attempt(() => copies.recoded(copies.thaw(frozen).freeze()));
+      const change = thawChange(copies.decode(frozen), thawed(), { former: present, present }, thawed());
       return (change?.lost ?? []).map(({ pattern }) => `state${pattern}`);
     },
   }));

@@ -18,7 +18,7 @@ export async function loadEditGuard(
     storage,
     decorations: [],
     observed: (whole) => whole,
-    equipped: (node) => node,
+    equipped: async (node) => node,
   };
   // If the flag turns the guard off, install an empty decoration, because each flag must name a known decoration.
   if (spelledFlags(Object(options.flags), [name])[name] === false)

@@ -149,14 +149,104 @@ for (const [name, [former, edited]] of Object.entries(harmless)) {
   });
 }
 
-test('H108 an unchanged program starts with a message, whatever its handler reads', async (t) => {
-  const edit = { ...returning('life'), top: 'const life = crypto.randomUUID();' };
-  const shop = await new EditedShop(t).run(edit, 60, 'crash');
+/** A release that takes its fee from a global, as from a setting. It counts its calls, and keeps the state that was made last. */
+const charging = (outcome: string, parts = ''): Edit => ({
+  top: 'const shop = globalThis.shop; let last;',
+  book: `shop.calls.push('book'); free -= count + shop.fee; return ${outcome}`,
+  create: '() => (last = seats())',
+  thaw: "(free) => (shop.calls.push('thaw'), last = seats(free))",
+  parts: `queries: { all: () => last.freeze() }, authorize: () => true, ${parts}`,
+});
+const settings = { fee: 1, calls: [] as string[] };
+Object.assign(globalThis, { shop: settings });
+
+/** Crashes after a booking. `isKnown` says whether the log shows that the booking is committed, which it does only some milliseconds later. */
+async function crashedShop(t: ExecutionContext, edit: Edit, isKnown: boolean, options = {}): Promise<EditedShop> {
+  settings.fee = 1;
+  const shop = await new EditedShop(t, options).run(edit, 9, 'stop');
+  shop.holdsSnapshots = true;
   const node = await shop.start(edit);
-  t.is(await node.query('all'), 40);
-  t.regex(shop.log, /"book" of round \d+ has another outcome than before the restart/);
-  t.truthy(await problemOf(node));
-  t.true((await node.health()).isHealthy);
+  await book(node, 9);
+  if (isKnown) for (const concurrency of [10, 11]) await node.setConcurrency(concurrency);
+  await shop.crash(node);
+  settings.calls.length = 0;
+  return shop;
+}
+
+for (const isKnown of [true, false]) {
+  const when = isKnown ? 'after an entry' : 'just as an entry is acknowledged';
+
+  for (const options of [{}, { locks: true }]) {
+    test(`H108 another setting is refused like an edit, after a crash ${when}: ${JSON.stringify(options)}`, async (t) => {
+      const edit = charging('free');
+      const shop = await crashedShop(t, edit, isKnown, options);
+      const files = shop.files();
+      settings.fee = 5;
+      const message = /"book" of round \d+ now returns another outcome.*settings.*PAXAKOS_ACCEPT_EDIT=/;
+      await t.throwsAsync(shop.start(edit), { ...refused, message });
+      if (isKnown) t.deepEqual(shop.files(), files);
+      await t.throwsAsync(shop.start(edit), { ...refused, message });
+      settings.fee = 1;
+      t.is(await (await shop.start(edit)).query('all'), 80);
+    });
+
+    test(`H108 an outcome that differs each time only warns, after a crash ${when}: ${JSON.stringify(options)}`, async (t) => {
+      const edit = charging('Date.now()');
+      const shop = await crashedShop(t, edit, isKnown, options);
+      const node = await shop.start(edit);
+      await book(node, 9);
+      t.is(await node.query('all'), 70);
+      t.regex(shop.log, /"book" of round \d+ has another outcome than before the restart/);
+      t.truthy(await problemOf(node));
+      t.true((await node.health()).isHealthy);
+    });
+  }
+
+  test(`H108 a consent allows another setting, after a crash ${when}`, async (t) => {
+    t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
+    const edit = charging('free');
+    const shop = await crashedShop(t, edit, isKnown);
+    const twin = await crashedShop(t, edit, isKnown);
+    settings.fee = 5;
+    process.env['PAXAKOS_ACCEPT_EDIT'] = String((await t.throwsAsync<StateEditedError>(twin.start(edit))).round);
+    t.is(await (await shop.start(edit)).query('all'), 76);
+  });
+
+  test(`H108 a start without a mismatch thaws once and replays once, after a crash ${when}`, async (t) => {
+    const edit = charging('free');
+    const node = await (await crashedShop(t, edit, isKnown)).start(edit);
+    t.is(await node.query('all'), 80);
+    t.deepEqual(settings.calls, ['thaw', 'book']);
+  });
+}
+
+test('H108 a member with peers serves no result of another setting, even for the entry of its last moment', async (t) => {
+  settings.fee = 1;
+  const edit = charging('free');
+  const shop = new EditedShop(t, { members: ['a', 'b'], features: { catchUp: false } });
+  shop.holdsSnapshots = true;
+  const [a] = await Promise.all([shop.start(edit, 'a'), shop.start(edit, 'b')]);
+  await book(a, 9);
+  await shop.crash(a);
+  settings.fee = 5;
+  const read = async () => await (await shop.start(edit, 'a')).query('all');
+  await t.throwsAsync(read, { message: /now returns another outcome/ });
+});
+
+test('H108 thaw gets only states that freeze has returned', async (t) => {
+  const seen = { frozen: new Set<string>(), thawed: new Set<string>() };
+  Object.assign(globalThis, { seen });
+  const noting = (edit: Edit): Edit => ({
+    ...edit,
+    top: 'const note = (list, value) => (seen[list].add(JSON.stringify(value)), value);',
+    frozen: `note('frozen', ${edit.frozen})`,
+    thaw: "(stored) => seats(note('thawed', stored))",
+  });
+  const renamed = noting({ parameter: '{ left: free = 100, waiting = [] } = {}', frozen: '{ left: free, waiting }' });
+  const shop = await (await new EditedShop(t).run(noting(withList), 60, 'stop')).run(noting(withList), 5, 'crash');
+  await t.throwsAsync(shop.start(renamed), { ...refused, message: /lost the stored field "free"/ });
+  t.true(seen.thawed.has('{"free":40,"waiting":[]}'));
+  t.deepEqual(seen.thawed.difference(seen.frozen), new Set());
 });
 
 test('H108 the correction of a handler that has thrown must keep the earlier outcomes, and nothing else', async (t) => {
@@ -264,10 +354,14 @@ test('H108 unchanged code is refused if its thaw ignores the whole state, and a 
 });
 
 test('H108 unchanged code starts with a backup if its thaw ignores one value', async (t) => {
-  const edit = { ...withList, top: 'const life = crypto.randomUUID();', frozen: '{ free, life }' };
+  const edit = {
+    parameter: '{ free = 100 } = {}, sold = 0',
+    book: `${booking} sold += count`,
+    frozen: '{ free, sold }',
+  };
   const shop = await new EditedShop(t).run(edit, 60, 'stop');
   t.like(await (await shop.start(edit)).query('all'), { free: 40 });
-  t.regex(shop.log, /thaw has lost the stored field "life".*lost-state-\d+\.backup/);
+  t.regex(shop.log, /thaw has lost the stored field "sold".*lost-state-\d+\.backup/);
 });
 
 test('H108 a trial replaces no global of the process', async (t) => {
@@ -291,7 +385,7 @@ test('H108 a member module is unchanged, whichever file imports it', async (t) =
   const edit = { ...returning('life'), top: 'const life = crypto.randomUUID();' };
   await shop.run(edit, 60, 'crash');
   const { member } = await import(shop.release(edit).href);
-  t.is(await (await shop.start(edit, 'a', { member })).query('all'), 40);
+  await t.throwsAsync(shop.start(edit, 'a', { member }), { ...refused, message: /The code is the same/ });
 });
 
 const guests = (count: number, name = 'guests'): Edit => ({
@@ -307,6 +401,17 @@ const besideGuests = (name: string): Edit => ({
   parameter: `{ guests, ${name}: free = 100 } = {}, all = new StateMap(guests)`,
   book: `${booking} ${guests(9_000).book}`,
   frozen: `{ guests: all.freeze(), ${name}: free }`,
+});
+/** A release whose booking stores this value, and one whose `thaw` turns the stored `data` into that value. */
+const holding = (value: string): Edit => ({
+  parameter: '{ data = [] } = {}',
+  book: `data = ${value}`,
+  frozen: '{ data }',
+});
+const thawing = (value: string): Edit => ({
+  ...holding('data'),
+  top: 'const mapValues = (all, map) => Object.fromEntries(Object.entries(all).map(([key, each]) => [key, map(each)]));',
+  thaw: `({ data }) => seats({ data: data.length === 0 ? [] : ${value} })`,
 });
 const plainJson =
   'codec: { encode: (value) => Buffer.from(JSON.stringify(value)), decode: (bytes) => JSON.parse(Buffer.from(bytes)) }';
@@ -342,6 +447,57 @@ const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
     { ...withList, frozen: '{ free, sold: 100 - free, at: Date.now() }' },
     { ...withList, frozen: '{ free, at: Date.now() }' },
     /lost the stored field "sold" \(/,
+  ],
+  'a field of each item with a new name': [
+    holding('{ o1: { cents: 5 }, o2: { cents: 7 } }'),
+    thawing('mapValues(data, ({ amount = 1 }) => ({ amount }))'),
+    /lost the stored field "data"/,
+  ],
+  'a field of the only item with a new name': [
+    holding('[{ cents: 5 }]'),
+    thawing('data.map(({ amount = 0 }) => ({ amount }))'),
+    /lost the stored field "data"/,
+  ],
+  'a number that is zero, with a new name': [
+    { parameter: '{ free } = { free: 60 }', frozen: '{ free }' },
+    { parameter: '{ left: free = 60 } = {}', frozen: '{ left: free }' },
+    /lost the stored field "free"/,
+  ],
+  'a list that is cut short': [holding('[5, 7, 9]'), thawing('data.slice(0, 1)'), /lost the stored field "data"/],
+  'a field of each item in another unit': [
+    holding('[{ euros: 5 }, { euros: 7 }]'),
+    thawing('data.map(({ euros }) => ({ cents: euros * 100 }))'),
+    conversion,
+  ],
+  'a list that becomes an object': [
+    holding("[{ id: 'x', count: 1 }]"),
+    thawing('Object.fromEntries(data.map(({ id, count }) => [id, { count }]))'),
+    conversion,
+  ],
+  'a list that loses its duplicates': [holding("['b', 'a', 'a']"), thawing('[...new Set(data)].sort()'), conversion],
+  'a list that becomes its sum': [holding('[5, 7]'), thawing('[data[0] + data[1]]'), conversion],
+  'two fields that are merged': [
+    holding('{ balance: 5, bonus: 7 }'),
+    thawing('{ balance: data.balance + data.bonus }'),
+    conversion,
+  ],
+  'a text that becomes a flag': [
+    holding("[{ paid: 'no' }, { paid: 'no' }]"),
+    thawing("data.map(({ paid }) => ({ paid: paid === 'yes' }))"),
+    conversion,
+  ],
+  'empty fields that are left out': [
+    holding("[{ id: 'x', discount: 0, note: '' }]"),
+    thawing('data.map(({ id, discount, note }) => ({ id, ...(discount && { discount }), ...(note && { note }) }))'),
+    conversion,
+  ],
+  'a flag that becomes a text, and has never changed': [
+    { parameter: '{ free = 100, isOpen = true } = {}', frozen: '{ free, isOpen }' },
+    {
+      parameter: "{ free = 100, isOpen = true, status = isOpen ? 'open' : 'closed' } = {}",
+      frozen: '{ free, status }',
+    },
+    conversion,
   ],
   'a clock in freeze': [...commented({ ...stamped, frozen: '{ free, at: Date.now() }' }), /^$/],
 };
