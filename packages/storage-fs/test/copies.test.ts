@@ -8,6 +8,7 @@ import type { Storage } from '@paxakos/core/contracts';
 import { skipUnless, until } from '@paxakos/testing';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
+import { snapshotOf } from './model.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 /** Resolves to the trouble that a storage reports. `meanwhile` runs while it holds the directory. */
@@ -98,10 +99,7 @@ const shell = (cwd: string, line: string) => execFileSync('sh', ['-c', line], { 
 /** Fills several segments, and stores a snapshot that replaces the first one by its stub. */
 async function grow(storage: Storage): Promise<void> {
   for (let count = 0; count < 4; count += 1) await storage.append(records(3));
-  const data = async function* () {
-    yield Uint8Array.of(1);
-  };
-  await storage.saveSnapshot(Object.assign(data(), { round: 1 }) as never);
+  await storage.saveSnapshot(snapshotOf(1, Uint8Array.of(1)), { hasPeers: false });
   await storage.append(records(1));
 }
 
@@ -134,6 +132,7 @@ test('H116 a replaced file counts for nothing once the claims are deleted, or an
   // A holder of release 0.11 replaces the first segment by its stub, and leaves the inventory as it is.
   const inventory = await readFile(join(data, 'claim-files'));
   await visit(data, grow);
+  t.is((await readFile(join(data, first))).length, 512);
   await writeFile(join(data, 'claim-files'), inventory);
   t.is(await visit(data), '');
 });
