@@ -38,6 +38,10 @@ test('codec sample: appends bytes through CBOR', async (t) => {
   t.deepEqual(await run('cbor-codec'), ['images: 1']);
 });
 
+test('import-accounts: brings old data into a state', async (t) => {
+  t.deepEqual(await run('import-accounts'), ['accounts: 2500']);
+});
+
 test('state-map sample: keeps its items in a map, and takes a snapshot', async (t) => {
   t.deepEqual(await run('state-map'), ['taken: true', 'left: 1', 'a snapshot of round 2']);
 });

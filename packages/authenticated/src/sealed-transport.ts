@@ -110,6 +110,14 @@ export class SealedTransport implements AuthenticatedTransport {
     return this.#inner.addressesOf?.(nodes) ?? [];
   }
 
+  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+    return this.#inner.watchMembers?.(onFound);
+  }
+
+  get busName(): string | undefined {
+    return this.#inner.busName;
+  }
+
   get isInMemory(): boolean {
     return this.#inner.isInMemory === true;
   }

@@ -162,6 +162,8 @@ test('query: a large state is frozen once for a trial, and never copied', async 
   };
   const definition = defineMember({ state: { create, thaw }, queries: { one: () => 1 } });
   const cluster = await new MemberCluster(['a']).startAll(definition);
+  // The start has frozen the first state, to compare it.
+  calls.freeze = 0;
   for (let times = 0; times < 3; times += 1) await cluster.clock.run(cluster.node('a').query('one'));
   t.deepEqual(calls, { freeze: 1, thaw: 0 });
 });

@@ -111,7 +111,7 @@ test('startNode: installs additional decorations last, in the given order, so th
 });
 
 const refused = async (t: ExecutionContext, invalid: object, message: RegExp): Promise<void> => {
-  const options = { id: 'a', members: membersOf('a'), state, transport: 'memory:refused', ...invalid };
+  const options = { id: 'a', members: membersOf('a'), state, transport: 'memory:', ...invalid };
   await t.throwsAsync(startNode(options as never), { instanceOf: InvalidError, message }, String(message));
 };
 

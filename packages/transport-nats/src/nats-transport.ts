@@ -1,4 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   type NodeId,
@@ -8,6 +9,7 @@ import {
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
+import { MemberFinder } from '@paxakos/core/internal';
 import { ReceiverGroups, receiverListBytesMax, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { BusConnection } from './bus-connection.ts';
 import { checkProtection } from './check-protection.ts';
@@ -60,6 +62,7 @@ class Nats implements NatsTransport {
   #self: NodeInfo | undefined;
   #subjects: Subjects | undefined;
   #groups: ReceiverGroups | undefined;
+  #finder: MemberFinder | undefined;
   #subscriptions: Subscriptions | undefined;
   #payloadBytesMax = 1_048_576;
   #opening: Promise<void> | undefined;
@@ -71,6 +74,17 @@ class Nats implements NatsTransport {
 
   unopened(): Transport {
     return new Nats(this.#options);
+  }
+
+  get busName(): string | undefined {
+    const { client, connection, prefix } = this.#options;
+    return connection === undefined
+      ? JSON.stringify(['nats', client.servers, client.port, client.user, prefix])
+      : undefined;
+  }
+
+  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+    return this.#finder?.watch(onFound);
   }
 
   get frameBytesMax(): number {
@@ -194,7 +208,15 @@ class Nats implements NatsTransport {
     this.#subscriptions = subscriptions;
     this.#groups = groups;
     subscriptions.add(subjects.of(self.id), (frame) => isOpen() && deliverSafely(frame));
-    subscriptions.add(subjects.all, onShared);
+    this.#finder = new MemberFinder(
+      self.id,
+      randomUUID(),
+      (message) => isOpen() && this.#publish(subjects.all, message, []),
+    );
+    subscriptions.add(subjects.all, (message) => {
+      this.#finder?.take(message);
+      onShared(message);
+    });
     subscriptions.add(subjects.controlOf(self.id), (message) => isOpen() && groups.takeControl(message), groupsRetryMs);
     return groups;
   }

@@ -1,4 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+import { randomUUID } from 'node:crypto';
 import {
   type NodeId,
   type NodeInfo,
@@ -7,6 +8,7 @@ import {
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
+import { MemberFinder } from '@paxakos/core/internal';
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
@@ -57,6 +59,7 @@ export class OverRedis implements RedisTransport {
   readonly #aborting = new AbortController();
   #self: NodeId | undefined;
   #flow: FlowControl | undefined;
+  #finder: MemberFinder | undefined;
   #publisher: Publisher | undefined;
   #subscriber: Subscriber | undefined;
   #sentinels: RedisConnection[] = [];
@@ -72,6 +75,15 @@ export class OverRedis implements RedisTransport {
 
   unopened(): Transport {
     return new OverRedis(this.#options);
+  }
+
+  get busName(): string | undefined {
+    const { address, client, prefix } = this.#options;
+    return client === undefined ? JSON.stringify(['redis', address.endpoints, prefix]) : undefined;
+  }
+
+  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+    return this.#finder?.watch(onFound);
   }
 
   onTrouble(listener: (trouble: TransportTrouble) => void): void {
@@ -205,9 +217,13 @@ export class OverRedis implements RedisTransport {
       unsubscribe: (group) => subscriber.remove(channels.ofGroup(group)),
       onUnreadable: (reason) => this.#trouble.dropped(undefined, 1, reason),
     });
+    this.#finder = new MemberFinder(self, randomUUID(), (message) =>
+      this.#publisher?.publish(channels.all, Buffer.from(message), []),
+    );
     const receive = (channel: Buffer, message: Buffer): void => {
       if (this.#closing !== undefined) return;
       if (channel.equals(control)) return this.#onControl(message, groups);
+      this.#finder?.take(message);
       const frame = channel.equals(own) ? message : groups.frameOf(message);
       try {
         if (frame !== undefined) deliver(frame);

@@ -9,23 +9,25 @@ const receivers = new WeakMap<MemoryNetwork, Map<string, Set<(frame: Uint8Array)
 /** Creates a transport in the in-memory network with this name. The transport gets the id of the node that opens it. */
 export function namedMemoryTransport(name: string): Transport {
   const network = networks.getOrInsertComputed(name, () => memoryNetwork());
-  return new NamedMemoryTransport(network);
+  return new NamedMemoryTransport(network, `memory:${name}`);
 }
 
 class NamedMemoryTransport implements Transport {
   readonly isInMemory = true;
+  readonly busName: string;
   readonly #network: MemoryNetwork;
   #transport: Transport | undefined;
   #listener: ((trouble: TransportTrouble) => void) | undefined;
   #isClosed = false;
   #leave: (() => void) | undefined;
 
-  constructor(network: MemoryNetwork) {
+  constructor(network: MemoryNetwork, busName: string) {
+    this.busName = busName;
     this.#network = network;
   }
 
   unopened(): Transport {
-    return new NamedMemoryTransport(this.#network);
+    return new NamedMemoryTransport(this.#network, this.busName);
   }
 
   get frameBytesMax(): number {

@@ -172,6 +172,11 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
   stepDown(this: void): void;
   /** Reports whether this node is cut off from a majority. While it is, its status is `cutOff` instead of `leading` or `following`. */
   reportCutOff(this: void, isCutOff: boolean): void;
+  /**
+   * Makes the node compare the result of `create` with that of its peers, before it founds or joins a cluster. Call it in `install`. If the
+   * node still has that first state, it calls `digestOf` at once with its encoded parts.
+   */
+  compareFirstState(this: void, digestOf: (parts: Iterable<Uint8Array | DividedPart>) => string | undefined): void;
   /** Discards the node's state, as `node.eject` does. */
   eject(this: void, reason: unknown): Promise<void>;
   /**

@@ -41,6 +41,8 @@ export interface Transport {
   readonly frameBytesMax: number;
   /** True if all nodes on this bus run in one process. A node then needs no storage. */
   readonly isInMemory?: boolean;
+  /** Equal for transports that use the same bus, so that a process can refuse to start one node twice. A transport that listens omits it. */
+  readonly busName?: string | undefined;
   /**
    * Starts receiving frames from the other nodes in the cluster. Resolves when frames from peers can arrive. `deliver` never throws. Before
    * it returns, it copies the parts of the frame that it needs later.
@@ -76,6 +78,11 @@ export interface Transport {
    * omits this method.
    */
   addressesOf?(nodes: readonly NodeInfo[]): readonly NodeInfo[];
+  /**
+   * Lets a founder find the members of its cluster name on a broker, whose ids it does not know. Each member calls it once, after `open`. Returns a
+   * function that asks. `onFound` then gets the id of each other transport on which this method was called.
+   */
+  watchMembers?(onFound: (id: NodeId) => void): (() => void) | undefined;
   /**
    * Returns a new, unopened transport with the same options. If a client's `cluster` option contains white space or quotes, the client uses a
    * second transport to try the name both with and without them. This method is called only before `open`. A transport that wraps another one

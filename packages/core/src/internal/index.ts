@@ -50,6 +50,7 @@ export { forwardedEntry } from './forwarded-entry.ts';
 export { refuseHiddenVariable } from './hidden-variable.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { KeptPlace, usesSendQueue } from './kept-place.ts';
+export { MemberFinder } from './member-finder.ts';
 export { CallCount, OpenCalls, openBytesMax, openCallsMax, openReadsMax } from './open-calls.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
 export { type LongestWait, QueueWatch } from './queue-watch.ts';

@@ -14,6 +14,7 @@ import type { ReadQueue } from './append/read-queue.ts';
 import type { Applier } from './apply/applier.ts';
 import { closeAll } from './close-all.ts';
 import { failureOf } from './failure-of.ts';
+import type { ClusterSurvey } from './founding/cluster-survey.ts';
 import type { MissingDecorations } from './health/missing-decorations.ts';
 import type { MemberWaits } from './members/member-waits.ts';
 import type { MovedNodes } from './members/moved-nodes.ts';
@@ -37,6 +38,7 @@ export interface NodeShutdownParts {
   readonly snapshots: Snapshots;
   readonly missing: MissingDecorations;
   readonly moved: MovedNodes;
+  readonly survey: ClusterSurvey;
   readonly memberWaits: MemberWaits;
   readonly stopHooks: StopHooks;
   readonly nodeStatus: NodeStatus;
@@ -78,6 +80,7 @@ export class NodeShutdown {
     if (this.#stopped !== undefined) return;
     this.#core.driver.halt();
     this.#core.moved.stop();
+    this.#core.survey.stop();
     this.#core.missing.stop();
     this.#refuseCalls(error);
     this.#core.applier.failUnlearned(new ShutDownError('unknown', error));
@@ -124,6 +127,7 @@ export class NodeShutdown {
   #halt(): void {
     this.#core.driver.halt();
     this.#core.moved.stop();
+    this.#core.survey.stop();
     this.#core.missing.stop();
     this.#core.snapshots.abandon();
     this.#core.applier.drop(new ShutDownError('unknown'));

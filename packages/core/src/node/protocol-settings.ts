@@ -21,7 +21,7 @@ export interface NodeIdentity {
 export function protocolSettings(
   { cluster, clusterId, concurrency, members, random }: CheckedOptions,
   { marks, ...identity }: NodeIdentity,
-  hooks: Pick<ProtocolSettings, 'bidGuard' | 'tuning' | 'voter' | 'votesWanted'>,
+  hooks: Pick<ProtocolSettings, 'bidGuard' | 'mayFound' | 'tuning' | 'voter' | 'votesWanted'>,
 ): ProtocolSettings {
   const { snapshot } = identity;
   return {

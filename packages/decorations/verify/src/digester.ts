@@ -78,7 +78,7 @@ export class Digester {
    */
   begin(round: RoundNum, done: (digest: Digest | undefined) => void, skipsLarge = false): void {
     const { freezeState, node, reportError } = this.#host;
-    if (this.#own !== undefined) return done(this.#ownDigest(this.#own, round));
+    if (this.#own !== undefined) return done(this.#ownDigest(this.#own, round, reportError));
     const isKnown = this.#running?.round === round || this.#next?.round === round;
     if (node.round !== round || isKnown) return done(undefined);
     const builder = new DigestBuilder();
@@ -102,8 +102,23 @@ export class Digester {
     if (!this.#isActive) void this.#run();
   }
 
-  #ownDigest(own: NonNullable<OwnDigest>, round: RoundNum): Digest | undefined {
-    const { node, reportError } = this.#host;
+  /** Returns the digest of the first state without a pause, because the node has not started yet. Only a checkpoint reports a failure. */
+  firstDigest(parts: Iterable<Uint8Array | DividedPart>): Digest | undefined {
+    if (this.#own !== undefined) return this.#ownDigest(this.#own, this.#host.node.round, () => {});
+    const builder = new DigestBuilder();
+    try {
+      Array.from(adding(parts, builder));
+      return builder.digest;
+    } catch {
+      return undefined;
+    }
+  }
+
+  #ownDigest(
+    own: NonNullable<OwnDigest>,
+    round: RoundNum,
+    reportError: InternalHost['reportError'],
+  ): Digest | undefined {
     let digest: Digest | undefined;
     const look = (state: unknown, at: RoundNum): void => {
       if (at !== round) return;
@@ -114,7 +129,7 @@ export class Digester {
       }
     };
     // A stale read calls its function before it returns.
-    node.read(look, { consistency: 'stale' }).catch(() => {});
+    this.#host.node.read(look, { consistency: 'stale' }).catch(() => {});
     return digest;
   }
 

@@ -127,6 +127,7 @@ export class Verifier {
     this.#channel = host.channel('digests');
     this.#digestVotes = new DigestVotes(host.node.id);
     this.#digester = new Digester(host, options.digest);
+    host.compareFirstState((parts) => this.#digester.firstDigest(parts));
     this.#schedule = new CheckpointSchedule(() => settings.everyRounds() * this.#slowdown);
     this.checkedAt = host.clock.now();
     this.#changedIn = host.node.round;

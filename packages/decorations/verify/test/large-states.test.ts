@@ -89,6 +89,8 @@ test("verify: ejects a large state that differs from the majority's", async (t) 
 
 test('H82: verify: a lagging node skips the checkpoints of a large state, and compares again once it has caught up', async (t) => {
   const { cluster, encoded } = await largeStates(0, { everyRounds: 100, intervalMs: 1e6 });
+  // Each node has encoded its first state.
+  encoded.length = 0;
   cluster.network.cut('c');
   await cluster.appendTo('a', 290);
   cluster.network.heal();

@@ -1,9 +1,11 @@
+import { pathToFileURL } from 'node:url';
 import { getEnvironmentData } from 'node:worker_threads';
 import type { Client, ClientHealth } from '@paxakos/client';
 import type { QueryCalls, RecipeApis } from '@paxakos/coordination';
 import type { ClientRecipe } from '@paxakos/coordination/internal';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
 import { directoryLocator } from '@paxakos/storage-fs/internal';
+import { startOnce } from '../bus/start-once.ts';
 import { loadMember } from '../member/load-member.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
 import type { UnseenMaps } from '../member/unseen-maps.ts';
@@ -108,13 +110,17 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
     throw new InvalidError('member', undefined, 'keep that call out of the module and its imports', 'starts a replica');
   const { locate } = directoryLocator(directoryOf(options));
   return await stopOnSignals('startReplica', options.stopOnSignals, async (signalled) => {
-    const parts = replicaParts(options, options.member === undefined ? undefined : await loadMember(options.member));
+    const member = options.member === undefined ? undefined : await loadMember(options.member);
+    const parts = replicaParts(options, member);
     // Loaded on demand, so that a program without replicas imports paxakos sooner.
     const [{ directory, trouble }, loaded] = await Promise.all([locate(), import('./replica-run.ts')]);
     if (parts.canHost && options.members === undefined) refuseSeparateCluster(directory, parts.member.id);
-    const run = new loaded.ReplicaRun({ ...parts, directory });
-    if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
-    return replicaOf(await run.start([options.signal, signalled]), run);
+    const transport = parts.canHost ? (options.transport ?? member?.definition.transport) : undefined;
+    return await startOnce({ ...parts.member, transport, storage: pathToFileURL(directory) }, async () => {
+      const run = new loaded.ReplicaRun({ ...parts, directory });
+      if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
+      return replicaOf(await run.start([options.signal, signalled]), run);
+    });
   });
 }
 

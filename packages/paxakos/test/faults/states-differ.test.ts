@@ -6,12 +6,32 @@ import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { connect, defineMember, startNode, startReplica } from '../../src/index.ts';
 
+/** Returns a state that is the same on all members, until an entry makes it the id of its member. */
+function lastApplier(id: string) {
+  let value = '';
+  const apply = (_entry: LogEntry<'any'>): void => {
+    value = id;
+  };
+  return { apply, freeze: () => value };
+}
+
+test('H61 startReplica: rejects on each founder if their first states differ', async (t) => {
+  const common = { members: ['a', 'b'], transport: 'memory:first-states', logger: false } as const;
+  const start = async (id: string) => {
+    const create = () => ({ apply() {}, freeze: () => id });
+    const member = defineMember({ state: { create, thaw: create } });
+    await (await startReplica({ ...common, id, member, storage: dataFolder(t) })).stop();
+  };
+  const refusal = { code: 'PAXAKOS_INVALID', message: /^state\.create returns another state/ };
+  await Promise.all(['a', 'b'].map((id) => t.throwsAsync(start(id), refusal)));
+});
+
 test('different states show in the health of members and clients, in the probe, in the metrics and in the log', async (t) => {
   const common = { members: ['a', 'b'], transport: 'memory:states-differ' };
   const lines: string[] = [];
   const note = (_fields: object, line: string): void => void lines.push(line);
   const start = async (id: string) => {
-    const create = () => ({ apply(_entry: LogEntry<'any'>) {}, freeze: () => id });
+    const create = () => lastApplier(id);
     const node = await startNode({
       ...common,
       id,
@@ -47,7 +67,7 @@ test('different states show in the health of members and clients, in the probe, 
 test('different states show in the health of replicas', async (t) => {
   const common = { members: ['a', 'b'], transport: 'memory:replicas-differ', logger: false } as const;
   const start = async (id: string) => {
-    const create = () => ({ apply(_entry: LogEntry<'any'>) {}, freeze: () => id });
+    const create = () => lastApplier(id);
     const member = defineMember({ state: { create, thaw: create } });
     const features = { verify: { intervalMs: 100 } };
     const replica = await startReplica({ ...common, id, member, features, storage: dataFolder(t) });

@@ -33,7 +33,7 @@ export interface DriverParts {
   onSettle(key: number, settlement: Settlement): void;
   onReadable(key: number, failure: AttemptFailure | undefined): void;
   onEvent(event: ProtocolEvent): void;
-  onSend(message: Message): void;
+  onSend(message: Message, receivers: readonly NodeInfo[]): void;
   /** Called after each batch of inputs, once all effects have been carried out. */
   onIdle(): void;
   /** Called if the storage cannot read old entries. The node must then store a new snapshot, which replaces the damaged records. */
@@ -155,7 +155,7 @@ export class Driver {
       case 'persist':
         return this.#persist(effect.ticket, effect.records, effect.then);
       case 'send':
-        this.#parts.onSend(effect.message);
+        this.#parts.onSend(effect.message, effect.to);
         return this.#parts.communicator.send(effect.to, effect.message);
       case 'apply':
         return this.#parts.onApply(effect.proposals);

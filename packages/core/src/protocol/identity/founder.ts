@@ -247,7 +247,7 @@ export class Founder {
     if (settings.clusterId !== undefined && settings.clusterId !== this.#clusterIdOf(founding)) return;
     const due = this.#metAt + settings.tuning.foundingDelayMs;
     if (now < due) effects.wakeAt(due);
-    else this.#bind(founding);
+    else if (settings.mayFound?.() !== false) this.#bind(founding);
   }
 
   #bind(founding: Founding): void {

@@ -185,6 +185,8 @@ export interface ProtocolSettings {
   readonly voter: VoterHooks;
   /** Decides whether the node may bid for leadership. Must not throw. Without a guard, the node bids whenever it needs a leader. */
   readonly bidGuard?: BidGuard;
+  /** Returns false while a founder must not bind itself, although all founders agree. Feed the input `time` when that ends. */
+  readonly mayFound?: () => boolean;
   readonly entries: SystemEntries;
   /**
    * The delays and limits. The driver may change the delays between calls of `step`. `hangMs` is the time until a disk counts as hung (default:
