@@ -68,11 +68,7 @@ const ofChanges = [
   ...mutantsOf(
     `${maps}/expiry/watched-maps.ts`,
     [
-      [
-        'H113 a long deletion outruns the watches of other members',
-        ' || ofPeers.maps.has(map)',
-        '',
-      ],
+      ['H113 a long deletion outruns the watches of other members', ' || ofPeers.maps.has(map)', ''],
       [
         'H113 a long deletion outruns the watches of a sole member',
         'this.#feed.isWatched(map)',
@@ -265,7 +261,13 @@ const ofExpiry = [
   ),
   ...mutantsOf(
     `${maps}/expiry/key-expirer.ts`,
-    [['H24 a key expires early', 'const here = this.#time.monotonicNow();', 'const here = this.#time.monotonicNow() + 500;']],
+    [
+      [
+        'H24 a key expires early',
+        'const here = this.#time.monotonicNow();',
+        'const here = this.#time.monotonicNow() + 500;',
+      ],
+    ],
     ['coordination', 'campaigns/expiry'],
   ),
   ...mutantsOf(

@@ -4,7 +4,15 @@ import { CachedItems } from '../src/maps/cache/cached-items.ts';
 import { slotOf } from '../src/maps/wire/tracked-query.ts';
 
 const slot = 7;
-const itemOf = (version: number, value?: Uint8Array) => ({ slot, askedAt: 3, isLinearizable: true, until: 5, wallUntil: 6, version, value });
+const itemOf = (version: number, value?: Uint8Array) => ({
+  slot,
+  askedAt: 3,
+  isLinearizable: true,
+  until: 5,
+  wallUntil: 6,
+  version,
+  value,
+});
 
 test('H125 cached items: keys of one slot stay apart, even if their names join to the same text', (t) => {
   const items = new CachedItems();

@@ -13,7 +13,9 @@ const floodKeys = 20_480;
 async function flood(cluster: ClientCluster, ttlMs: number): Promise<void> {
   const { config } = cluster.node('a').maps;
   await cluster.clock.run(cluster.node('a').append(add(1), { leadership: 'acquire' }));
-  await cluster.clock.run(Promise.all(Array.from({ length: floodKeys }, (_, at) => config.set(`k${at}`, 1, { ttlMs }))));
+  await cluster.clock.run(
+    Promise.all(Array.from({ length: floodKeys }, (_, at) => config.set(`k${at}`, 1, { ttlMs }))),
+  );
 }
 
 function setDelay(cluster: ClientCluster, delayMs: number): void {
@@ -29,7 +31,7 @@ for (const order of ['bca', 'cba', 'abc', 'bac'])
     const { cluster, clock } = await datedCluster(wrongMs);
     await clock.run(cluster.node('a').append(add(1), { leadership: 'acquire' }));
     let count = 0;
-    for (const id of ['none', ...order]) {
+    for (const id of ['none', ...order.split('')]) {
       wrongMs[id] = 0;
       for (let turn = 0; turn < 20; turn += 1) {
         for (const writer of cluster.ids)
@@ -152,7 +154,8 @@ for (const [watcher, isPaced] of [
   test(`expiry: the deletion of a flood ${isPaced ? 'pauses' : 'does not pause'} with a watch of ${watcher}`, async (t) => {
     const { cluster, clock } = await datedCluster();
     await flood(cluster, 10_000);
-    const { maps } = watcher === 'a client' ? await cluster.connect('w', 'c') : cluster.node(watcher === 'a' ? 'a' : 'c');
+    const { maps } =
+      watcher === 'a client' ? await cluster.connect('w', 'c') : cluster.node(watcher === 'a' ? 'a' : 'c');
     const map = watcher === 'another map' ? maps.stock : maps.config;
     const items = watcher === 'nobody' ? [] : collect(map.watch()).items;
     setDelay(cluster, 1);

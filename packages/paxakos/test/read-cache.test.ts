@@ -31,7 +31,8 @@ class ArrayFeed implements InvalidationFeed {
 
 async function start(t: ExecutionContext, members = ['a'], clock: Clock = systemClock) {
   const network = memoryNetwork();
-  const partsOf = (id: string) => ({ id, clock, transport: network.transport(id), maps: { m: true }, logger: false }) as const;
+  const partsOf = (id: string) =>
+    ({ id, clock, transport: network.transport(id), maps: { m: true }, logger: false }) as const;
   const startMember = async (id: string) => {
     const node = await startNode({ ...partsOf(id), members, storage: false, features: { catchUp: false } });
     t.teardown(() => node.stop());
@@ -91,15 +92,15 @@ for (const [pause, monotonicShare] of [
       const clock = {
         now: () => systemClock.now() + monotonicShare * pausedMs,
         wallNow: () => Date.now() + pausedMs,
-        after: systemClock.after,
+        after: systemClock.after.bind(systemClock),
       };
       const { client, read } = await start(t, ['a'], clock);
       const { m } = client.maps;
-      const valueOf = async () => (call === 'get' ? await m.get('code') : (await m.getMany(['code']))[0])?.value;
+      const codeOf = async () => (call === 'get' ? await m.get('code') : (await m.getMany(['code']))[0])?.value;
       await m.set('code', 7, { ttlMs: 3_600_000 });
-      t.deepEqual([await valueOf(), await read('code')], [7, [7, 'hit']]);
+      t.deepEqual([await codeOf(), await read('code')], [7, [7, 'hit']]);
       pausedMs = 3_600_501;
-      t.is(await valueOf(), undefined);
+      t.is(await codeOf(), undefined);
     });
 
 test('H125 read cache: a stale read fetches nothing for a linearizable one', async (t) => {

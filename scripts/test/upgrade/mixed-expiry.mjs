@@ -111,7 +111,10 @@ export class MixedExpiry extends TwoReleases {
     const clock = this.clock.view();
     const next = () => {
       const process = this.pick([...this.processes.values()]);
-      if (!isPaused() && process !== undefined) this.random() < 0.25 ? this.#set(process) : this.#look(process);
+      if (!isPaused() && process !== undefined) {
+        if (this.random() < 0.25) this.#set(process);
+        else this.#look(process);
+      }
       clock.after(this.below(60), next);
     };
     next();
@@ -121,7 +124,8 @@ export class MixedExpiry extends TwoReleases {
   /** A key may go early only by as much as the clocks of a majority have stepped forward. */
   isEarly({ key, isFound, to }) {
     const majorityIn = (...span) => this.#errorsIn(...span).map(([, middle]) => middle);
-    const stepMs = Math.max(...majorityIn(key.calledAt, to)) - Math.min(...majorityIn(key.calledAt - readingMs, key.setAt));
+    const stepMs =
+      Math.max(...majorityIn(key.calledAt, to)) - Math.min(...majorityIn(key.calledAt - readingMs, key.setAt));
     return !isFound && to < key.calledAt + key.ttlMs - stepMs;
   }
 

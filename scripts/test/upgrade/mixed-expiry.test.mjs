@@ -69,27 +69,30 @@ async function finish(t, world, endLoad, isJudged = () => true) {
 const from = Number(process.env.FROM ?? 0);
 for (let seed = from; seed < from + seedCount(20, 1); seed += 1) {
   for (const isMixed of [false, true])
-    test.serial(`H24: keys end on time ${isMixed ? 'beside the previous release' : 'in a cluster'}, seed ${seed}`, async (t) => {
-      const world = new MixedExpiry(isMixed ? releases : { ...releases, former: releases.present }, seed);
-      world.keepsWayBack = true;
-      await world.startAll();
-      const endLoad = world.startLoad();
-      const faults = [
-        // A leader of the previous release deletes keys early if a majority of the clocks step back.
-        () => stepClocks(world, isMixed ? 1 : 1 + world.below(3)),
-        () => goDown(world, () => world.pick(['former', 'present'])),
-        () => goDown(world, () => 'present'),
-        () => cut(world),
-      ];
-      while (faults.length > 0) {
-        world.network.setAll({ delayMs: world.pick([1, 5, 40]), jitterMs: world.pick([0, 5]), loss: 0 });
-        if (world.random() < 0.5) world.flood();
-        await world.clock.pass(1_000 + world.below(4_000));
-        await faults.splice(world.below(faults.length), 1)[0]();
-      }
-      // A member of the previous release shows overdue keys during a flood, and a client may use any member.
-      await finish(t, world, endLoad, ({ by }) => !isMixed || /^[abc].*present/.test(by));
-    });
+    test.serial(
+      `H24: keys end on time ${isMixed ? 'beside the previous release' : 'in a cluster'}, seed ${seed}`,
+      async (t) => {
+        const world = new MixedExpiry(isMixed ? releases : { ...releases, former: releases.present }, seed);
+        world.keepsWayBack = true;
+        await world.startAll();
+        const endLoad = world.startLoad();
+        const faults = [
+          // A leader of the previous release deletes keys early if a majority of the clocks step back.
+          () => stepClocks(world, isMixed ? 1 : 1 + world.below(3)),
+          () => goDown(world, () => world.pick(['former', 'present'])),
+          () => goDown(world, () => 'present'),
+          () => cut(world),
+        ];
+        while (faults.length > 0) {
+          world.network.setAll({ delayMs: world.pick([1, 5, 40]), jitterMs: world.pick([0, 5]), loss: 0 });
+          if (world.random() < 0.5) world.flood();
+          await world.clock.pass(1_000 + world.below(4_000));
+          await faults.splice(world.below(faults.length), 1)[0]();
+        }
+        // A member of the previous release shows overdue keys during a flood, and a client may use any member.
+        await finish(t, world, endLoad, ({ by }) => !isMixed || /^[abc].*present/.test(by));
+      },
+    );
 
   test.serial(`H24: keys end on time in a read cache, seed ${seed}`, async (t) => {
     const world = new MixedExpiry(releases, seed);

@@ -31,7 +31,7 @@ export async function withKey(address: string, create: (address: string) => Prom
   const text = isSealed ? keyIn(parameters) : undefined;
   if (text === undefined) return await create(address);
   for (const name of keyParameters) query.delete(name);
-  const inner = await create(address.replace(/\?.*/s, () => (query.size === 0 ? '' : `?${query}`)));
+  const inner = await create(address.replace(/\?.*/s, () => (query.size === 0 ? '' : `?${query.toString()}`)));
   const { authenticated } = await import('@paxakos/authenticated');
   const key = keyOf32Bytes.test(cleanSetting(text)) ? text : createHash('sha256').update(cleanSetting(text)).digest();
   return Object.assign(authenticated(inner, { key, insecure: readSwitch({ parameters }, 'insecure') }), { inner });

@@ -23,7 +23,10 @@ const formatTag = /^\._*(v|(format|schema)?_?version|format|schema)$/i;
 
 /** The same field of all items of a collection has one name, also if the keys of the items are part of the pattern. */
 const fieldOf = ({ pattern }: Leaf): string => pattern.slice(pattern.lastIndexOf('.'));
-const textOf = (value: unknown): string => String(typeof value === 'object' ? digestOf(value) : value);
+const textOf = (value: unknown): string => {
+  const plain: unknown = typeof value === 'object' ? digestOf(value) : value;
+  return String(plain);
+};
 
 /**
  * Compares a stored state with `result`, which is that state after `thaw` and `freeze`. Returns `undefined` if they are equal. A stored value is lost
@@ -40,11 +43,10 @@ export function thawChange(
   const isNoise = ({ path }: Leaf): boolean =>
     twin !== undefined && path.length > 0 && digestOf(valueAt(result, path)) !== digestOf(valueAt(twin, path));
   const isNew = (leaf: Leaf): boolean => !hasLeaf(stored, leaf) && !isNoise(leaf);
-  const gone = [
-    ...leavesOf(stored, twin === undefined ? largeItemsMax : Number.POSITIVE_INFINITY)
-      .take(leavesMax)
-      .filter((leaf) => !hasLeaf(result, leaf) && !isNoise(leaf)),
-  ];
+  const gone = leavesOf(stored, twin === undefined ? largeItemsMax : Number.POSITIVE_INFINITY)
+    .take(leavesMax)
+    .filter((leaf) => !hasLeaf(result, leaf) && !isNoise(leaf))
+    .toArray();
   if (gone.length > 0) return { lost: lostAmong(gone, result, initials, isNew) };
   const hasGrown =
     twin !== undefined && (fieldsOf(stored).length !== fieldsOf(result).length || leavesOf(result).some(isNew));

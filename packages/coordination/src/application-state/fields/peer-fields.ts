@@ -1,8 +1,8 @@
 import type { AnyLogEntry, NodeId } from '@paxakos/core/contracts';
 import { forwardedEntry, type InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
-import type { MemberVersion } from '../member-version.ts';
 import { PeerQuestions } from '../../shared/peer-questions.ts';
+import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, hasField, tooNewFor } from './dropped-fields.ts';
 import { FieldTree } from './field-tree.ts';
 

@@ -8,9 +8,9 @@ import {
 } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { PeerQuestions } from '../../shared/peer-questions.ts';
 import { type SwitchEntry, type VersionedState, versionKey } from '../../state/combined/versioned-state.ts';
 import { type MemberVersion, versionedStateOf } from '../member-version.ts';
-import { PeerQuestions } from '../../shared/peer-questions.ts';
 import { MigrationTrial } from './migration-trial.ts';
 import { SwitchRoute } from './switch-route.ts';
 import { migratesDifferently, objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';

@@ -62,7 +62,8 @@ export class DueKeys {
       if (page === undefined) return;
       this.#dues.delete(page);
       this.#table?.lifetimes.updates.set(page, 'all');
-      for (let position = 0; position < page.count && keys.length < entryChangesMax; position += 1) overdue.hides(page, position);
+      for (let position = 0; position < page.count && keys.length < entryChangesMax; position += 1)
+        overdue.hides(page, position);
     }
   }
 
