@@ -229,7 +229,7 @@ const ofExpiry = [
       ['H24 a key keeps a deadline that has passed', 'if (each.keepTtl) table', 'if (false) table'],
       ['H24 a condition sees an overdue key', 'undefined) table.lifetimeOf(each);', 'undefined) continue;'],
       ['H24 a condition on a range sees an overdue key', 'else table.isRangeAsRead(each);', ''],
-      ['H24 expired keys keep a map full', 'table.ownLimits.firstExcess(operations) === undefined && ', ''],
+      ['H24 expired keys keep a map full', 'if (excess !== undefined) return operations[excess - 1];', ''],
     ],
     rule,
   ),

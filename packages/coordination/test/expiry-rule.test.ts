@@ -167,3 +167,24 @@ for (const [watcher, isPaced] of [
     await clock.pass(1_000);
     t.is(items.length, isPaced ? 2 * floodKeys : 0);
   });
+
+for (const [user, mapsOf] of Object.entries(mapUsers)) {
+  for (const [keys, expected] of [
+    [{ ttlMs: 15_000 }, 'set'],
+    [{}, 'PAXAKOS_MAP_FULL'],
+  ] as const)
+    test(`H24: a ${user} waits for no other map in a map at its own limit, and gets ${expected}`, async (t) => {
+      const { cluster, clock, goDown } = await datedCluster();
+      const before = await mapsOf(cluster);
+      await flood(cluster, 10_000);
+      await clock.run(before.stock.setLimits({ keysMax: 2 }));
+      for (const key of ['one', 'two']) await clock.run(before.stock.set(key, 1, keys));
+      setDelay(cluster, 100);
+      await goDown(20_000);
+      const { stock } = user === 'client' ? before : cluster.node('c').maps;
+      const types = entryTypesAt(cluster, 'c');
+      const setting = stock.set('three', 1).then(() => 'set');
+      t.is(await clock.run(setting.catch(({ code }) => code)), expected);
+      t.true(deletionsIn(types) < floodKeys / 1_024 / 2, `${deletionsIn(types)} entries`);
+    });
+}

@@ -13,7 +13,7 @@ import type { StoreReadOptions } from '../map-store.ts';
 import type { ExpiryTime } from './expiry-time.ts';
 import type { KeyExpirer } from './key-expirer.ts';
 import { graceMs, OverdueKeys } from './overdue-keys.ts';
-import { hasRoomFor, hasTtl, isOfJobs, mayMeetExpiry, touchKeys } from './touched-keys.ts';
+import { hasTtl, isOfJobs, mayMeetExpiry, shortageOf, touchKeys } from './touched-keys.ts';
 
 /** A call does not wait for the keys that expire during its wait, unless they are this many milliseconds late, as after a further outage. */
 const sparedMsMax = 5_000;
@@ -139,7 +139,9 @@ export class ExpiryBarrier {
     const touch = (maps: MapTable): void => {
       touchKeys(maps, calls);
       const { screen } = maps.lifetimes;
-      if (screen instanceof OverdueKeys && !hasRoomFor(maps, calls)) this.#expirer.findEarliest(maps, screen);
+      if (!(screen instanceof OverdueKeys)) return;
+      const shortage = shortageOf(maps, calls);
+      if (shortage !== undefined) this.#expirer.findRoom(maps, screen, shortage.map);
     };
     // A member that has been out of touch may lack an expired key.
     const isBehind = table === undefined || !this.#expirer.isInTouch || this.#look(table, touch) !== undefined;

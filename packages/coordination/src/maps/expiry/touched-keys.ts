@@ -35,10 +35,12 @@ export function touchKeys(table: MapTable, calls: readonly MapCall[]): void {
   }
 }
 
-/** Returns false if a limit may refuse these calls. */
-export function hasRoomFor(table: MapTable, calls: readonly MapCall[]): boolean {
+/** Returns the map whose own limit may refuse these calls, or else `{}` if the limits of all maps may. */
+export function shortageOf(table: MapTable, calls: readonly MapCall[]): { readonly map?: string } | undefined {
   const operations = calls.flatMap(({ operations, step }): readonly MapOperation[] =>
     step?.kind === 'increment' ? [{ map: step.map, key: step.key, value: longestSum }] : operations,
   );
-  return table.ownLimits.firstExcess(operations) === undefined && table.fitsQuotas(operations);
+  const excess = table.ownLimits.firstExcess(operations);
+  if (excess !== undefined) return operations[excess - 1];
+  return table.fitsQuotas(operations) ? undefined : {};
 }
