@@ -150,3 +150,23 @@ test('a node with the same first state, or without a state of its own, reads the
   await locking.restart('a', undefined);
   t.deepEqual(await join(locking, 'b', undefined), []);
 });
+
+test('H61 after a switch of the version, a node joins without the previous definition, and gets the state', async (t) => {
+  const second = { version: 2, queries: { count: (state: ReturnType<typeof counter>) => state.freeze() } };
+  const both = defineMember({ ...second, state: stateFrom(100), previous: empty, migrate: (count) => count });
+  const cluster = await new MemberCluster(['a']).startAll(both);
+  await cluster.clock.pass(5_000);
+  await add(cluster, 'a');
+  await join(cluster, 'b', defineMember({ ...second, state: stateFrom(100) }));
+  t.is(await countOn(cluster, 'b'), 101);
+});
+
+test('a node joins a restarted member whose own digest also covers the locks', async (t) => {
+  const digest = (state: { freeze(): unknown }) => JSON.stringify(state.freeze());
+  const more = { features: { verify: { digest } } };
+  const cluster = await new MemberCluster(['a']).startAll(withData, more);
+  await cluster.clock.run(cluster.node('a').locks.using('report', () => {}));
+  await cluster.restart('a', withData, more);
+  await join(cluster, 'b', withData, more);
+  t.is(await countOn(cluster, 'b'), 100);
+});

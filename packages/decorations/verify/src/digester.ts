@@ -104,7 +104,8 @@ export class Digester {
 
   /** Returns the digest of the first state without a pause, because the node has not started yet. Only a checkpoint reports a failure. */
   firstDigest(parts: Iterable<Uint8Array | DividedPart>): Digest | undefined {
-    if (this.#own !== undefined) return this.#ownDigest(this.#own, this.#host.node.round, () => {});
+    // The application's digest may also cover the locks and maps, so it counts only in round 0.
+    if (this.#own !== undefined) return this.#ownDigest(this.#own, 0, () => {});
     const builder = new DigestBuilder();
     try {
       Array.from(adding(parts, builder));

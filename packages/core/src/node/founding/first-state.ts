@@ -60,7 +60,13 @@ export class FirstState {
 
   /** Call this before the protocol sends a message. */
   announce(receivers: readonly NodeInfo[], { type }: Message): void {
-    if (type === 'meet' || (type === 'founded' && this.#isOfCluster)) this.#send(receivers);
+    if (type === 'meet' || (type === 'founded' && this.#isOfCluster && !this.#hasSwitched)) this.#send(receivers);
+  }
+
+  /** True once a later version of the state is in force. A node that joins may then rightly lack the version of the first state. */
+  get #hasSwitched(): boolean {
+    const { state } = this.#holder.applier;
+    return state !== undefined && this.#parts.options.state.versionOf?.(state) !== undefined;
   }
 
   /** Returns true if the protocol must not get this message. */
