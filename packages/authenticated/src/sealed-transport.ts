@@ -110,7 +110,7 @@ export class SealedTransport implements AuthenticatedTransport {
     return this.#inner.addressesOf?.(nodes) ?? [];
   }
 
-  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+  watchMembers(onFound: (id: NodeId) => boolean): (() => void) | undefined {
     return this.#inner.watchMembers?.(onFound);
   }
 

@@ -83,7 +83,7 @@ class Nats implements NatsTransport {
       : undefined;
   }
 
-  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+  watchMembers(onFound: (id: NodeId) => boolean): (() => void) | undefined {
     return this.#finder?.watch(onFound);
   }
 

@@ -82,7 +82,7 @@ export class OverRedis implements RedisTransport {
     return client === undefined ? JSON.stringify(['redis', address.endpoints, prefix]) : undefined;
   }
 
-  watchMembers(onFound: (id: NodeId) => void): (() => void) | undefined {
+  watchMembers(onFound: (id: NodeId) => boolean): (() => void) | undefined {
     return this.#finder?.watch(onFound);
   }
 

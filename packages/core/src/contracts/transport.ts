@@ -80,9 +80,10 @@ export interface Transport {
   addressesOf?(nodes: readonly NodeInfo[]): readonly NodeInfo[];
   /**
    * Lets a founder find the members of its cluster name on a broker, whose ids it does not know. Each member calls it once, after `open`. Returns a
-   * function that asks. `onFound` then gets the id of each other transport on which this method was called.
+   * function that asks. `onFound` then gets the id of each other transport on which this method was called. It returns false once
+   * the node has failed, and the transport then answers no question.
    */
-  watchMembers?(onFound: (id: NodeId) => void): (() => void) | undefined;
+  watchMembers?(onFound: (id: NodeId) => boolean): (() => void) | undefined;
   /**
    * Returns a new, unopened transport with the same options. If a client's `cluster` option contains white space or quotes, the client uses a
    * second transport to try the name both with and without them. This method is called only before `open`. A transport that wraps another one

@@ -10,7 +10,7 @@ export class MemberFinder {
   readonly #self: NodeId;
   readonly #token: string;
   readonly #publish: (message: Uint8Array) => void;
-  #onFound: ((id: NodeId) => void) | undefined;
+  #onFound: ((id: NodeId) => boolean) | undefined;
 
   /** `token` is a random word. It tells the echo of an own message from the message of another process with the same id. */
   constructor(self: NodeId, token: string, publish: (message: Uint8Array) => void) {
@@ -19,7 +19,7 @@ export class MemberFinder {
     this.#publish = publish;
   }
 
-  watch(onFound: (id: NodeId) => void): () => void {
+  watch(onFound: (id: NodeId) => boolean): () => void {
     this.#onFound = onFound;
     return () => this.#say('ask');
   }
@@ -30,8 +30,8 @@ export class MemberFinder {
     const text = new TextDecoder().decode(message.subarray(start.length));
     const [, type, token, id] = /^(ask|here) (\S+) (.{1,255})$/s.exec(text) ?? [];
     if (id === undefined || token === this.#token) return;
-    if (type === 'ask') this.#say('here');
-    this.#onFound(id);
+    const isRunning = this.#onFound(id);
+    if (isRunning && type === 'ask') this.#say('here');
   }
 
   #say(type: 'ask' | 'here'): void {

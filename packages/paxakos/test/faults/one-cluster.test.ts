@@ -63,14 +63,13 @@ for (const [name, busOf] of Object.entries(buses)) {
 
 for (const [name, start] of Object.entries({ nats: natsServer, redis: redisServer }))
   test.serial(
-    `H116 ${name}: a founder hears one with its own id, but no client, and no other name or prefix`,
+    `H116 ${name}: a founder hears one with its own id, but no client, no failed node, and no other name or prefix`,
     async (t) => {
       const bus = await served(t, start);
       const first = await startAlone(t, 'a', bus);
       // Another spelling of the address stands for another process.
       const twin = await startAlone(t, 'a', `${bus}/`);
       t.regex((twin.failure as Error).message, otherCluster.message);
-      await twin.stop();
       t.is((await startAlone(t, 'a', bus, { cluster: 'south' })).failure, undefined);
       t.is((await startAlone(t, 'a', `${bus}?prefix=staging`)).failure, undefined);
       await using _client = await connect({ ...common, members: ['a'], transport: bus });

@@ -24,7 +24,7 @@ export class ClusterSurvey {
   readonly #asked = new Set<NodeId>();
   readonly #unanswered = new Map<NodeId, NodeInfo>();
   #findMembers: (() => void) | undefined;
-  #phase: 'idle' | 'running' | 'ended' = 'idle';
+  #phase: 'idle' | 'running' | 'ended' | 'stopped' = 'idle';
   #cancelTimer: (() => void) | undefined;
 
   constructor(parts: NodeParts, fail: (error: Error) => void) {
@@ -34,11 +34,15 @@ export class ClusterSurvey {
 
   /** Lets other founders find this node. Call it once the bus is open. */
   start(): void {
-    this.#findMembers = this.#parts.options.transport?.watchMembers?.((id) => this.#onFound(id));
+    this.#findMembers = this.#parts.options.transport?.watchMembers?.((id) => {
+      this.#onFound(id);
+      // A failed node keeps its bus open, but another process may take its place.
+      return this.#phase !== 'stopped';
+    });
   }
 
   stop(): void {
-    this.#phase = 'ended';
+    this.#phase = 'stopped';
     this.#cancelTimer?.();
   }
 
@@ -74,7 +78,7 @@ export class ClusterSurvey {
   #ask(waitedMs: number): void {
     const { clock, communicator, feed, options } = this.#parts;
     if (waitedMs >= (this.#unanswered.size === 0 ? options.tuning.foundingDelayMs : surveyMsMax)) {
-      this.stop();
+      this.#phase = 'ended';
       return feed({ type: 'time' });
     }
     this.#findMembers?.();
