@@ -1,7 +1,7 @@
 import { type MapsOptions, startReplica } from 'paxakos';
 
 const maps: MapsOptions<{ stock: number }> = { stock: true };
-const replica = await startReplica({ storage: 'sale-data', maps, schedules: true, stopOnSignals: true });
+const replica = await startReplica({ storage: 'sale-data', maps, jobs: { mail: true }, stopOnSignals: true });
 
 // The change and its job commit together, or not at all. No seat is sold twice.
 const isSold = await replica.maps.transaction(({ stock }, { plan }) => {

@@ -1,22 +1,16 @@
-import { startReplica } from 'paxakos';
+import { type JobInput, startReplica } from 'paxakos';
 import { z } from 'zod';
 
-const start = () => startReplica({ storage: 'shop-data', jobs: { mail: z.object({ to: z.string() }) } });
+const jobs = { mail: z.object({ to: z.string() }), cleanup: true };
+const start = () => startReplica({ storage: 'shop-data', jobs });
 type Shop = Awaited<ReturnType<typeof start>>;
+type Jobs = typeof jobs;
 
-class Mailer {
-  readonly #schedules: Shop['schedules'];
-
-  constructor(shop: Shop) {
-    this.#schedules = shop.schedules;
-  }
-
-  welcome(to: string): Promise<void> {
-    return this.#schedules.plan('mail', `welcome/${to}`, { data: { to } });
-  }
+function enqueue<Kind extends keyof Jobs>(shop: Shop, kind: Kind, key: string, data: JobInput<Jobs[Kind]>) {
+  return shop.schedules.plan(kind, key, { data });
 }
 
 const shop = await start();
-await new Mailer(shop).welcome('ada');
+await enqueue(shop, 'mail', 'welcome/ada', { to: 'ada' });
 console.log((await shop.schedules.job('mail', 'welcome/ada'))?.data.to);
 await shop.stop();

@@ -3,7 +3,7 @@ import { type MapsOptions, startReplica } from 'paxakos';
 
 const [receiver = ''] = process.argv.slice(2);
 const maps: MapsOptions<{ orders: string }> = { orders: true };
-const replica = await startReplica({ storage: 'webhook-data', maps, schedules: true, stopOnSignals: true });
+const replica = await startReplica({ storage: 'webhook-data', maps, jobs: { webhook: true }, stopOnSignals: true });
 
 // A webhook can arrive twice. The receiver ignores a key that it knows, and a token that is lower than the last one of that customer.
 replica.schedules

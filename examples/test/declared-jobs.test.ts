@@ -1,13 +1,14 @@
 // Goal: the option `jobs` refuses a wrong job where it is planned, at each entrance. Method: real processes on the memory bus, and in a directory.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type Client, connect, defineMember, type JobsOptions, startNode, startReplica } from 'paxakos';
 import { z } from 'zod';
 
 type Process = Pick<Client, 'schedules' | 'maps'>;
 
-const jobs = { mail: z.object({ to: z.string(), language: z.string().default('en') }), ping: true } as const;
+const jobs = { mail: z.object({ to: z.string(), language: z.string().default('en') }), ping: true };
 const invalid = (message: RegExp) => ({ code: 'PAXAKOS_INVALID', message });
 let buses = 0;
 
@@ -35,8 +36,8 @@ const entrances: Record<string, (t: ExecutionContext, options: object) => Promis
   },
 };
 
-const firstData = ({ schedules }: Process, kind: string): Promise<unknown> =>
-  new Promise((resolve, reject) => void schedules.handle(kind, ({ data }) => resolve(data)).catch(reject));
+const firstData = ({ schedules }: Process, kind: string, options = {}): Promise<unknown> =>
+  new Promise((resolve, reject) => void schedules.handle(kind, ({ data }) => resolve(data), options).catch(reject));
 
 for (const [entrance, start] of Object.entries(entrances)) {
   for (const [way, options] of Object.entries({ option: { jobs }, member: { member: defineMember({ jobs }) } }))
@@ -66,9 +67,23 @@ for (const [entrance, start] of Object.entries(entrances)) {
       t.deepEqual(await firstData(process, 'ping'), data);
     });
 
+  test(`${entrance}: the schema of a kind converts the data once, also if handle gets it too`, async (t) => {
+    const charge = z.object({ amount: z.number().transform((euros) => euros * 100) });
+    const process = await start(t, { jobs: { charge, refund: charge, remind: z.object({ due: z.iso.date() }) } });
+    await process.schedules.plan('charge', '1', { data: { amount: 5 } });
+    await process.maps.transaction((_, { plan }) => plan('refund', '1', { data: { amount: 5 } }));
+    for (const kind of ['charge', 'refund'])
+      t.deepEqual(await firstData(process, kind, { schema: charge }), { amount: 500 });
+
+    await process.schedules.plan('remind', '1', { data: { due: '2030-01-01' } });
+    const another = z.object({ due: z.coerce.date() });
+    t.deepEqual(await firstData(process, 'remind', { schema: another }), { due: new Date('2030-01-01') });
+  });
+
   test(`${entrance}: refuses an invalid option jobs`, async (t) => {
     await t.throwsAsync(start(t, { jobs: ['mail'] }), invalid(/^jobs .*mail: true/));
     await t.throwsAsync(start(t, { jobs: { mail: {} } }), invalid(/^jobs.mail .*Standard Schema/));
+    await t.throwsAsync(start(t, { jobs: { mail: false } }), invalid(/^jobs.mail .*pass true/));
     await t.throwsAsync(start(t, { jobs: { '': true } }), invalid(/1 to 255/));
     await t.throwsAsync(start(t, { jobs, schedules: false }), invalid(/jobs needs schedules/));
     await t.throwsAsync(start(t, { jobs: { mail: true }, member: defineMember({ jobs }) }), invalid(/also set/));
@@ -97,6 +112,15 @@ test('jobs: a job of an older program gets the defaults, and one that the schema
   await node.schedules.plan('sms', '1', { data: { to: 7 } });
   t.deepEqual(await firstData(client, 'sms'), { to: 7 });
   t.regex(lines.join(), /jobs of kind sms refuses a stored value/);
+});
+
+test('jobs: the schema of a kind fails a job of an older program, if handle gets it too', async (t) => {
+  const { node, join } = await cluster(t, {});
+  const client = await join({ jobs });
+  await node.schedules.plan('mail', '1', { data: { to: 7 } });
+  void client.schedules.handle('mail', () => t.fail(), { schema: jobs.mail });
+  await until('the job has failed', async () => (await node.schedules.job('mail', '1'))?.state === 'failed');
+  t.regex((await node.schedules.job('mail', '1'))?.error ?? '', /data of the job is refused.*to: /);
 });
 
 test('jobs: an asynchronous schema keeps the order of plan and cancel, and a transaction refuses it', async (t) => {

@@ -5,7 +5,7 @@ const seats = 100;
 const maps: MapsOptions<{ counts: number }> = { counts: true };
 
 export async function startShop(folder: string, reportAt: string, stopOnSignals: DrainOptions | false = false) {
-  const replica = await startReplica({ storage: `${folder}/data`, maps, schedules: true, stopOnSignals });
+  const replica = await startReplica({ storage: `${folder}/data`, maps, jobs: { ticket: true }, stopOnSignals });
 
   // A booking needs no lock. Its change and its job commit together, or not at all.
   const book = (count: number): Promise<boolean> =>

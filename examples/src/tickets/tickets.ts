@@ -1,4 +1,5 @@
 import { type MapsOptions, startReplica } from 'paxakos';
+import { z } from 'zod';
 
 // These rules may change with any deployment.
 const rules = { seats: 100, holdMs: 600_000 };
@@ -8,7 +9,12 @@ type SendMail = (order: string, text: string) => Promise<void>;
 const maps: MapsOptions<{ seats: Seat; counts: number }> = { seats: true, counts: true };
 
 export async function startTickets(storage: string, sendMail: SendMail) {
-  const replica = await startReplica({ storage, maps, schedules: true, stopOnSignals: true });
+  const replica = await startReplica({
+    storage,
+    maps,
+    jobs: { expire: z.string(), mail: z.string() },
+    stopOnSignals: true,
+  });
 
   // The caller names its order, so it can repeat a call whose answer is lost.
   const hold = (seat: string, order: string) =>
@@ -42,8 +48,8 @@ export async function startTickets(storage: string, sendMail: SendMail) {
     });
 
   const retry = { failed: 'retry' } as const;
-  void replica.schedules.handle<string>('expire', ({ key, data }) => release(key, data), retry);
-  void replica.schedules.handle<string>('mail', ({ key, data }) => sendMail(data, `seat ${key} is yours`), retry);
+  void replica.schedules.handle('expire', ({ key, data }) => release(key, data), retry);
+  void replica.schedules.handle('mail', ({ key, data }) => sendMail(data, `seat ${key} is yours`), retry);
 
   return { replica, hold, buy, watchTaken: () => replica.maps.counts.watch('taken') };
 }

@@ -163,7 +163,7 @@ test('idempotency-keys sample: tells a killed attempt from a live one, and then 
   t.deepEqual(await folder.run('idempotency-keys'), ['receipt 1']);
 });
 
-test('typed replica sample: a class enqueues a declared job', async (t) => {
+test('typed replica sample: a generic function enqueues a declared job', async (t) => {
   t.deepEqual(await (await folderWith(t, 'typed-replica')).run('typed-replica'), ['ada']);
 });
 

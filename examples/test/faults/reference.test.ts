@@ -1,6 +1,8 @@
 // Goal: each example of the reference and of some guides runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
 // of a user. A comment behind a statement, or directly below it, is its result.
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
 import { RetryAfterError } from 'paxakos';
@@ -10,6 +12,7 @@ import { UserFolder, withPatientStores } from './user-folder.ts';
 fewAtOnce(3);
 
 const pages = new URL('../../../../docs/reference/', import.meta.url);
+const tsc = fileURLToPath(new URL('../../../../node_modules/.bin/tsc', import.meta.url));
 const checker = new URL('./shown-results.js', import.meta.url).href;
 const shownResult = /^( *)(\S.*);(?: \/\/ (.*)|((?:\n\1\/\/ .*)+))$/gm;
 
@@ -41,26 +44,38 @@ const pagesWithoutCode = [
 ];
 const guides = ['jobs', 'safe-lock', 'transactions', 'maps', 'lists'].map((name) => `../guides/${name}.md`);
 
+/** Returns the examples of a page as one program, and writes those that name a file. */
+function programOf(page: string, folder: UserFolder, adapted: (code: string) => string): string {
+  const imports = new Set<string>();
+  const steps: string[] = [];
+  for (const [, block = ''] of readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)) {
+    const file = /^\/\/ ([\w.]+\.js)\n/.exec(block)?.[1];
+    if (file !== undefined) folder.write(file, block);
+    else {
+      for (const line of block.match(/^import .*/gm) ?? []) imports.add(line);
+      const code = adapted(block.replace(/^import .*/gm, ''));
+      // The first example declares the replica. Each later one has its own variables.
+      steps.push(steps.length === 0 ? code : `{\n${code}}`);
+    }
+  }
+  return [...imports, ...steps].join('\n');
+}
+
+test('guides: the examples compile as TypeScript, if a parameter needs no type', async (t) => {
+  const folder = new UserFolder(t);
+  const withoutRefused = (code: string): string => code.replace(/^.*rejects with PAXAKOS_INVALID$/gm, '');
+  for (const page of guides) folder.write(`${basename(page, '.md')}.ts`, programOf(page, folder, withoutRefused));
+  const compilerOptions = { module: 'nodenext', lib: ['esnext'], types: ['node'], strict: false, skipLibCheck: true };
+  folder.write('tsconfig.json', JSON.stringify({ compilerOptions }));
+  t.is(await folder.shell(`${tsc} --noEmit || echo failed`), '');
+});
+
 for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), ...guides])
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
     const folder = new UserFolder(t);
-    const blocks = [...readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)].map(
-      ([, code = '']) => code,
-    );
-    const imports = new Set([`import * as shown from '${checker}';`]);
-    const steps: string[] = [];
-    for (const block of blocks) {
-      const file = /^\/\/ ([\w.]+\.js)\n/.exec(block)?.[1];
-      if (file !== undefined) folder.write(file, block);
-      else {
-        for (const line of block.match(/^import .*/gm) ?? []) imports.add(line);
-        const code = checked(withPatientStores(block).replace(/^import .*/gm, ''));
-        // The first example declares the replica. Each later one has its own variables.
-        steps.push(steps.length === 0 ? code : `{\n${code}}`);
-      }
-    }
-    folder.write('page.js', [...imports, ...steps, 'await replica.stop();', 'shown.report();'].join('\n'));
-    const count = steps.join().match(/shown\.(is|fails)\(/g)?.length;
+    const program = programOf(page, folder, (code) => checked(withPatientStores(code)));
+    folder.write('page.js', `import * as shown from '${checker}';\n${program}\nawait replica.stop();\nshown.report();`);
+    const count = program.match(/shown\.(is|fails)\(/g)?.length;
     t.is((await folder.run('page')).at(-1), `${count} results are as shown`);
   });
 

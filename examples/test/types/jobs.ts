@@ -4,6 +4,7 @@ import {
   type Client,
   connect,
   defineMember,
+  type JobInput,
   type Replica,
   type Schedules,
   type StartedNode,
@@ -13,7 +14,7 @@ import {
 } from 'paxakos';
 import { z } from 'zod';
 
-const jobs = { mail: z.object({ to: z.string(), language: z.string().default('en') }), ping: true } as const;
+const jobs = { mail: z.object({ to: z.string(), language: z.string().default('en') }), ping: true };
 const member = defineMember({ jobs: { mail: jobs.mail, ping: true }, maps: { stock: z.number() } });
 const common = { members: ['a'], transport: 'memory:' };
 declare function show(text: string | undefined): void;
@@ -63,6 +64,41 @@ export async function calls(): Promise<void> {
   // A library that takes any replica still takes this one.
   [replica] satisfies (Replica & Client)[];
   [schedules] satisfies (Schedules & TypedSchedules<typeof jobs>)[];
+}
+
+export async function generic(): Promise<void> {
+  const maps = { stock: z.number(), notes: true };
+  const replica = await startReplica({ storage: 'data', jobs, maps });
+  const enqueue = <Kind extends keyof typeof jobs>(kind: Kind, data: JobInput<(typeof jobs)[Kind]>) =>
+    replica.schedules.plan(kind, '1', { data });
+  const enqueueWith = <Kind extends keyof typeof jobs>(kind: Kind, data: JobInput<(typeof jobs)[Kind]>) =>
+    replica.maps.transaction((_, { plan }) => plan(kind, '1', { data }));
+  await enqueue('mail', { to: 'ada' });
+  await enqueueWith('ping', 7);
+  // @ts-expect-error: the field has another type
+  await enqueue('mail', { to: 7 });
+  // @ts-expect-error: the map has numbers
+  await replica.maps.stock.set('apple', 'many');
+  await replica.maps.notes.set('apple', 'many');
+}
+
+export async function outputs(): Promise<void> {
+  const due = z.iso.datetime();
+  const { schedules } = await startReplica({
+    storage: 'data',
+    jobs: {
+      date: z.object({ items: z.array(z.object({ due: due.transform((text) => new Date(text)) })) }),
+      bigint: z.coerce.bigint(),
+      text: z.object({ due: z.date().transform((date) => date.toISOString()) }),
+      json: z.object({ body: z.json(), any: z.any(), unknown: z.unknown(), pair: z.tuple([due, z.null()]).optional() }),
+    },
+  });
+  // @ts-expect-error: a job cannot store a Date
+  await schedules.plan('date', '1', { data: { items: [{ due: '2030-01-01T00:00:00Z' }] } });
+  // @ts-expect-error: a job cannot store a bigint
+  await schedules.plan('bigint', '1', { data: '7' });
+  await schedules.plan('text', '1', { data: { due: new Date() } });
+  await schedules.plan('json', '1', { data: { body: [{ deep: [1] }], any: 1, unknown: 2 } });
 }
 
 export async function entrances(): Promise<void> {

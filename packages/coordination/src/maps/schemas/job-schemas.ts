@@ -6,6 +6,7 @@ import { recipeCodec } from '../../state/entries/recipe-codec.ts';
 import { jobPrefixOf } from '../../state/jobs/job-plans.ts';
 import type { JobsOptions } from './job-types.ts';
 import { checkedSchema, MapSchema } from './map-schema.ts';
+import type { ValueSchema } from './value-schema.ts';
 
 interface ValidJob {
   readonly data: unknown;
@@ -24,8 +25,10 @@ export function checkJobs(jobs: JobsOptions): void {
 /** The kinds in the option `jobs`. A schema treats the `data` of a job as the value of a map: a plan stores its output, and a read adds its defaults. */
 export class JobSchemas {
   readonly #schemas = new Map<string, MapSchema<unknown> | undefined>();
+  readonly #declared: JobsOptions;
 
   constructor(jobs: JobsOptions, clock: Clock, report: (reason: string) => void) {
+    this.#declared = jobs;
     const warn = warnOnce(report);
     for (const [kind, schema] of Object.entries(jobs)) {
       const onProblem = (problem: string): void => {
@@ -33,7 +36,7 @@ export class JobSchemas {
         warn(reason, `${reason}: use a synchronous schema that accepts the stored jobs, and has constant defaults`);
       };
       const parts = { clock, onProblem, decode: (bytes: Uint8Array) => recipeCodec.decode(bytes) };
-      this.#schemas.set(kind, schema === true ? undefined : new MapSchema(schema, parts));
+      this.#schemas.set(kind, typeof schema === 'boolean' ? undefined : new MapSchema(schema, parts));
     }
   }
 
@@ -68,8 +71,9 @@ export class JobSchemas {
     throw new InvalidError(`jobs.${kind}`, undefined, 'a transaction needs a synchronous schema', 'is asynchronous');
   }
 
-  hasSchema(kind: string): boolean {
-    return this.#schemas.get(kind) !== undefined;
+  /** Returns the schema of a declared kind, as it was passed. */
+  schemaOf(kind: string): ValueSchema | undefined {
+    return checkedSchema(`jobs.${kind}`, this.#declared[kind]);
   }
 
   /** Resolves to stored data with the defaults of its absent fields. Never rejects because of the schema. */

@@ -2,21 +2,45 @@
 import type { JobPlanner, PlanOptions } from '../../state/jobs/job-plans.ts';
 import type { InputSchema, ValueSchema } from './value-schema.ts';
 
-/** The kinds of jobs, by name. Each has a schema that validates and types its `data`, or `true` to allow any data. */
-export type JobsOptions = Readonly<Record<string, true | ValueSchema>>;
+/**
+ * The kinds of jobs, by name. Each has a schema that validates and types its `data`, or `true` to allow any data. The type is `boolean`, because the
+ * compiler widens `true` in a variable. `false` is refused at the start.
+ */
+export type JobsOptions = Readonly<Record<string, boolean | ValueSchema>>;
 
 /** The `data` that a handler receives from a kind with this schema. */
 export type JobData<Schema> = Schema extends ValueSchema<infer Data> ? Data : unknown;
 
-/** The `data` that `plan` accepts for a kind with this schema. If the schema declares no input, or accepts anything, it is `JobData`. */
-export type JobInput<Schema> =
-  Schema extends InputSchema<infer Input> ? (unknown extends Input ? JobData<Schema> : Input) : unknown;
+/** The parts of a type that JSON cannot hold. The depth has a limit, because a type may be recursive. */
+export type NonJsonParts<Data, Depth extends readonly 0[] = []> = unknown extends Data
+  ? never
+  : Data extends Date | bigint | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | ArrayBufferView
+    ? Data
+    : Depth['length'] extends 6
+      ? never
+      : Data extends object
+        ? NonJsonParts<Data extends readonly (infer Item)[] ? Item : Data[keyof Data], [...Depth, 0]>
+        : never;
+
+/**
+ * The `data` that `plan` accepts for a kind with this schema. If the schema declares no input, or accepts anything, it is `JobData`. A job stores the
+ * output of its schema, so no data fits a schema whose output is no JSON.
+ */
+export type JobInput<Schema> = [NonJsonParts<JobData<Schema>>] extends [never]
+  ? Schema extends InputSchema<infer Input>
+    ? unknown extends Input
+      ? JobData<Schema>
+      : Input
+    : unknown
+  : { readonly 'the schema of this kind must return JSON, but returns': NonJsonParts<JobData<Schema>> };
+
+/** The options of `plan` for a kind with this schema. */
+export type PlanOptionsOf<Schema> = PlanOptions<JobInput<Schema>> & { readonly data: JobInput<Schema> };
 
 /** The last argument of `plan` for a kind with this schema. `data` is required, unless the schema accepts `undefined`. */
 export type PlanArguments<Schema, More = unknown> =
-  undefined extends JobInput<Schema>
-    ? [options?: PlanOptions<JobInput<Schema>> & More]
-    : [options: PlanOptions<JobInput<Schema>> & { readonly data: JobInput<Schema> } & More];
+  | [options: PlanOptionsOf<Schema> & More]
+  | (undefined extends JobInput<Schema> ? [options?: (PlanOptions<JobInput<Schema>> & More) | undefined] : never);
 
 /** A kind whose jobs a call reads or changes. A literal must be declared. A `string` is allowed, because `jobKinds` lists the kinds of all processes. */
 export type KnownKind<Jobs, Kind extends string> = string extends Kind

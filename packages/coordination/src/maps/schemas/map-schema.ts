@@ -12,10 +12,10 @@ import { withoutChecks } from './without-checks.ts';
 /** Returns the schema that an option names, or `undefined` for `true`. Throws an `InvalidError` for any other value. */
 export function checkedSchema(
   option: string,
-  schema: true | Partial<ValueSchema> | undefined,
+  schema: boolean | Partial<ValueSchema> | undefined,
 ): ValueSchema | undefined {
   if (schema === true) return undefined;
-  if (typeof schema?.['~standard']?.validate === 'function') return schema as ValueSchema;
+  if (schema && typeof schema['~standard']?.validate === 'function') return schema as ValueSchema;
   throw new InvalidError(option, schema, 'pass true, or a schema that implements Standard Schema');
 }
 
