@@ -170,3 +170,20 @@ test('a node joins a restarted member whose own digest also covers the locks', a
   await join(cluster, 'b', withData, more);
   t.is(await countOn(cluster, 'b'), 100);
 });
+
+test('H61 founders compare the first states of each version that both have', async (t) => {
+  const second = (count: number) =>
+    defineMember({ version: 2, state: stateFrom(count), previous: empty, migrate: (stored) => stored });
+  for (const [other, isFounded] of [
+    [second(0), false],
+    [second(100), true],
+    [empty, true],
+  ] as const) {
+    const cluster = new MemberCluster(['a', 'b']);
+    await cluster.start('a', second(100));
+    await cluster.start('b', other);
+    await cluster.clock.pass(2_000);
+    t.is(cluster.node('a').clusterId !== undefined, isFounded);
+    if (!isFounded) t.regex(String(cluster.node('a').failure), difference);
+  }
+});

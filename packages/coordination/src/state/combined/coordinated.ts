@@ -45,6 +45,7 @@ export function coordinated(own?: StateFactory<OwnState>): unknown {
   const factory: StateFactory<CombinedState> = {
     formats: { ...own?.formats, ...leaseFormats, coordination: coordinationVersion, maps: mapsVersion },
     ...(own?.versionOf && { versionOf: (state) => versionedIn(state)?.last?.version }),
+    laterVersions: own?.laterVersions ?? [],
     firstStateIn: (state) => (combinedState(state).isOwnUsed ? 'used' : (combinedState(state).wholeOwn ?? 'none')),
     create: () => new CombinedState(syncResult('create', own?.create())),
     thaw: (frozen) => {

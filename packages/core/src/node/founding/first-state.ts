@@ -32,8 +32,8 @@ export class FirstState {
   readonly #parts: NodeParts;
   readonly #holder: StateHolder;
   #isOn = false;
-  /** `undefined` if this node has started from a later state. */
-  #digest: Uint8Array | undefined;
+  /** The digests by their channels: of the first state, and for founders of each later version. Empty if this node has started from a later state. */
+  readonly #digests = new Map<string, Uint8Array>();
   /** True if a peer has sent an equal digest, or if this node has used its first state in the cluster before it restarted. */
   #isConfirmed = false;
   #isStranded = false;
@@ -51,16 +51,22 @@ export class FirstState {
     const first = applier.state === undefined ? 'used' : firstStateIn(applier.state);
     this.#isOn = first !== 'none';
     if (typeof first === 'string') return;
-    // Freeze only if the parts are read, because the application may have a cheaper digest of its own.
-    const parts = { [Symbol.iterator]: () => new FrozenState(first as AnyState, { codec }).comparableParts() };
-    const digest = digestOf(parts);
-    this.#digest = digest === undefined ? undefined : encodeUtf8(digest);
+    const add = (name: string, create: () => unknown): void => {
+      // Freeze only if the parts are read, because the application may have a cheaper digest of its own.
+      const parts = { [Symbol.iterator]: () => new FrozenState(create() as AnyState, { codec }).comparableParts() };
+      const digest = digestOf(parts);
+      if (digest !== undefined) this.#digests.set(name, encodeUtf8(digest));
+    };
+    add(channel, () => first);
     this.#isConfirmed = this.#parts.view.learner.committed > 0;
+    if (this.#parts.view.clusterId !== undefined) return;
+    for (const { version, state } of factory.laterVersions ?? []) add(`${channel}${version}`, () => state.create());
   }
 
   /** Call this before the protocol sends a message. */
   announce(receivers: readonly NodeInfo[], { type }: Message): void {
-    if (type === 'meet' || (type === 'founded' && this.#isOfCluster && !this.#hasSwitched)) this.#send(receivers);
+    if (type === 'meet') this.#send(receivers);
+    else if (type === 'founded' && this.#isOfCluster && !this.#hasSwitched) this.#send(receivers, [channel]);
   }
 
   /** True once a later version of the state is in force. A node that joins may then rightly lack the version of the first state. */
@@ -72,12 +78,13 @@ export class FirstState {
   /** Returns true if the protocol must not get this message. */
   withholds(sender: Sender, message: Message): boolean {
     if (!this.#isOn || this.#parts.view.learner.committed > 0) return false;
-    if (message.type !== 'channel' || message.channel !== channel)
+    if (message.type !== 'channel' || !this.#digests.has(message.channel))
       return this.#parts.view.clusterId !== undefined && hasFirstRound(message) && !this.#acceptsFirstRound();
     const isListed = this.#parts.options.members.some(({ id }) => id === sender.id);
-    if (this.#digest === undefined || !isListed) return true;
+    const digest = this.#digests.get(message.channel);
+    if (digest === undefined || !isListed) return true;
     // Only a member vouches for the first state of the cluster. Two nodes that join may both be wrong.
-    if (sameBytes(message.bytes, this.#digest)) this.#isConfirmed ||= sender.cluster !== undefined;
+    if (sameBytes(message.bytes, digest)) this.#isConfirmed ||= sender.cluster !== undefined;
     else if (this.#parts.view.clusterId === undefined) this.#refuse(sender.id);
     return true;
   }
@@ -87,9 +94,11 @@ export class FirstState {
     return this.#isConfirmed || founding?.incarnations.some(([, each]) => each === incarnation) === true;
   }
 
-  #send(receivers: readonly NodeInfo[]): void {
-    if (this.#digest !== undefined)
-      this.#parts.communicator.send(receivers, { type: 'channel', channel, bytes: this.#digest });
+  #send(receivers: readonly NodeInfo[], names: Iterable<string> = this.#digests.keys()): void {
+    for (const name of names) {
+      const bytes = this.#digests.get(name);
+      if (bytes !== undefined) this.#parts.communicator.send(receivers, { type: 'channel', channel: name, bytes });
+    }
   }
 
   #refuse(peer: NodeId): void {
