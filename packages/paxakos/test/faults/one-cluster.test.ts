@@ -78,7 +78,7 @@ for (const [name, start] of Object.entries({ nats: natsServer, redis: redisServe
     },
   );
 
-for (const [name, busOf] of Object.entries({ ...buses, memory: async () => 'memory:twice' }))
+for (const [name, busOf] of Object.entries<(typeof buses)[string]>({ ...buses, memory: async () => 'memory:twice' }))
   test.serial(`H116 ${name}: a process cannot start a node twice, until the first one stops`, async (t) => {
     const options = { ...common, id: 'a', members: ['a'], transport: await busOf(t) };
     const storage = dataFolder(t);
