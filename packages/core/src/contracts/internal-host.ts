@@ -145,8 +145,11 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
   allowsNextFormat(this: void): boolean;
   /** Checks and normalises a node's address with `Transport.checkedAddress`. Returns the address as it is if the bus uses no addresses. */
   checkedAddress(this: void, node: NodeInfo): string | undefined;
-  /** Begins to store a snapshot if one is due, as it is if `lowSpace` is set and the state has changed. */
-  storeSnapshotIfDue(this: void): void;
+  /**
+   * Begins to store a snapshot if one is due, as it is if `lowSpace` is set and the state has changed. With `hasShrunk`, the state is much smaller
+   * than before, so the snapshot does not wait for an earlier one that may not fit.
+   */
+  storeSnapshotIfDue(this: void, hasShrunk?: boolean): void;
   /** Calls `check` with each entry before this node appends it, in whichever layer. To refuse the entry, `check` throws an `AppendError`. */
   checkAppends(this: void, check: (entry: AnyLogEntry) => void): void;
   /** Returns the rounds in which a leader may propose now, and their voters. */

@@ -213,16 +213,20 @@ export class ClusterMonitor {
       await this.#until(isComplete, waitMs / 2, signal);
       // Tries another member, so that the failure of one member does not look like the loss of the majority.
       if (!hasQuorum && !this.#isOver && !reports.isServing(choice.current?.id ?? '', since)) sender.leaveMember();
+      // A member that completes no call can still say why.
+      const hear = (answer: Answer, member: NodeId): void => void (ofMember = problemsIn(answer, member));
+      const withdrawStale = hasQuorum || this.#isOver ? undefined : this.#askRound('stale', hear, 'problems');
       await this.#until(isComplete, waitMs / 2, signal);
       withdraw();
+      withdrawStale?.();
       if (signal?.aborted) throw new AbortedError('none', signal.reason);
       if (hasQuorum) this.#onRecovery();
       else this.#suspectOutage();
     }
     const refusals = this.#refusal !== undefined && since < this.#refusal.until ? [this.#refusal.problem] : [];
-    const own = [...this.#problemsOf(hasQuorum, since), ...refusals];
+    const own = [...this.#problemsOf(hasQuorum, since, ofMember), ...refusals];
     const added = [...Array.from(this.finders, (find) => find() ?? []).flat(), ...ofMember];
-    const details = [...own, ...added.map(({ code, message, remedy }) => ({ code, message, remedy }))];
+    const details = Array.from(new Set([...own, ...added]), ({ code, message, remedy }) => ({ code, message, remedy }));
     return {
       isHealthy: own.every(({ code }) => code === 'memberDown') && added.every(({ isTolerated }) => isTolerated),
       problems: details.map(({ message }) => message),
@@ -240,12 +244,14 @@ export class ClusterMonitor {
     };
   }
 
-  #problemsOf(hasQuorum: boolean, since: number): readonly ClientProblem[] {
+  #problemsOf(hasQuorum: boolean, since: number, ofMember: readonly DecorationProblem[]): readonly ClientProblem[] {
     const { choice, reports } = this.#bus;
     if (this.status === 'stopped')
       return [{ code: 'stopped', message: 'this client has stopped', remedy: 'connect again' }];
     if (this.failure !== undefined) return [{ code: 'failed', message: this.failure.message, remedy: 'connect again' }];
-    if (!hasQuorum) return [this.#problemSince(since)];
+    // The only member needs nobody for its majority, so its disk is the cause.
+    const fullDisk = choice.memberIds.length === 1 ? ofMember.find(({ code }) => code === 'diskNearlyFull') : undefined;
+    if (!hasQuorum) return [fullDisk ?? this.#problemSince(since)];
     const message = reports.causesOf(choice.memberIds, since);
     return message === ''
       ? []

@@ -4,7 +4,7 @@ import { cpSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { canMount, dataFolder, skipUnless, smallDisk, until } from '@paxakos/testing';
 import ava from 'ava';
-import { isPaxakosError, type Replica, startNode, startReplica } from '../../src/index.ts';
+import { isPaxakosError, type Replica, startNode, startReplica, systemClock } from '../../src/index.ts';
 
 const test = skipUnless(canMount(), 'the right to mount', ava.serial);
 const value = 'x'.repeat(250_000);
@@ -74,6 +74,50 @@ for (const [entrance, start] of Object.entries(entrances)) {
     await member.locks.using('lock', () => member.maps.m.set('new', 'value'));
   });
 }
+
+test('H131 a snapshot frees the disk as soon as the keys are deleted, although the one before has just failed', async (t) => {
+  const storage = join(smallDisk(t, '32m'), 'data');
+  // No delay of a second or more ever ends, so the node cannot wait for its next attempt.
+  const after = (ms: number, callback: () => void) => systemClock.after(ms < 1_000 ? ms : 2 ** 30, callback);
+  const clock = { now: () => systemClock.now(), wallNow: Date.now, after };
+  const alone = { id: 'a', members: ['a'], transport: 'memory:', storage, clock } as const;
+  await using member = (await startNode({ ...options, ...alone })) as unknown as Member;
+  const keys: string[] = [];
+  const fill = async (): Promise<void> => {
+    for (;;) {
+      const key = `key ${keys.length}`;
+      await member.maps.m.set(key, value);
+      keys.push(key);
+    }
+  };
+  await t.throwsAsync(fill, { code: 'PAXAKOS_UNACCEPTABLE' });
+  await untilProblem(member, 'snapshotsFailing');
+  await Promise.all(keys.map((key) => member.maps.m.delete(key)));
+  await untilProblem(member, 'diskNearlyFull', false);
+  await t.notThrowsAsync(member.maps.m.set('after', value));
+});
+
+test('H131 a replica names the full disk for which its calls wait', async (t) => {
+  const mount = smallDisk(t, '20m');
+  await using member = (await entrances.startReplica?.(join(mount, 'data'))) as Member;
+  t.throws(() => writeFileSync(join(mount, 'ballast'), new Uint8Array(20 * 2 ** 20)), { code: 'ENOSPC' });
+  const keys = Array.from({ length: 500 }, (_, at) => `${at}`.padEnd(900));
+  let isWanted = true;
+  const fillLog = async (): Promise<void> => {
+    while (isWanted) await Promise.all(keys.map((key) => member.maps.m.delete(key)));
+  };
+  const filling = fillLog();
+  try {
+    await until('the disk is named', async () => {
+      const { isHealthy, details } = await member.health();
+      return !isHealthy && details[0]?.code === 'diskNearlyFull';
+    });
+  } finally {
+    isWanted = false;
+    rmSync(join(mount, 'ballast'));
+  }
+  await filling;
+});
 
 test('H131 snapshots restore the reserve of a small volume, however much is written to a small state', async (t) => {
   const mount = smallDisk(t, '36m');

@@ -2,6 +2,7 @@
 // cannot do that: it has to store whatever the others accept.
 import { type AnyLogEntry, UnacceptableError } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
+import { currentState } from '../../state/combined/coordinated.ts';
 import { type BatchCall, decodeBatch } from '../../state/entries/map-batch.ts';
 import { type BatchEntry, jobsMap, type TransactEntry } from '../../state/entries/map-entry.ts';
 import { isLibraryMap } from '../../state/table/map-quotas.ts';
@@ -17,18 +18,33 @@ const neverRefused: readonly string[] = [
 
 /**
  * Refuses new values and jobs once the reserve is in use, and a snapshot has not helped. Locks and the application's own entries go on until half of
- * the reserve is gone.
+ * the reserve is gone. Returns a function that starts a snapshot if that may free the disk.
  */
-export function keepDiskReserve(host: InternalHost): void {
+export function keepDiskReserve(host: InternalHost): () => void {
+  /** The greatest size of the maps since the disk ran low, or since they last halved. */
+  let peakBytes = 0;
+  const freeDisk = (): void => {
+    const bytes = host.lowSpace === undefined ? 0 : bytesOfMaps(host);
+    const hasShrunk = bytes < peakBytes / 2;
+    peakBytes = hasShrunk ? bytes : Math.max(peakBytes, bytes);
+    if (host.lowSpace !== undefined) host.storeSnapshotIfDue(hasShrunk);
+  };
   host.checkAppends((entry) => {
     const { lowSpace } = host;
     if (lowSpace === undefined || !isSoleVoter(host)) return;
+    freeDisk();
     const isHalfGone = lowSpace.freeBytes < lowSpace.reserveBytes / 2;
     const isRefused = entry.type.startsWith('map/')
       ? (isHalfGone || lowSpace.isSnapshotFutile) && callsOf(entry).some(storesValue)
       : isHalfGone && !neverRefused.includes(entry.type);
     if (isRefused) throw refusal();
   });
+  return freeDisk;
+}
+
+function bytesOfMaps(host: InternalHost): number {
+  const room = currentState(host)?.maps.room;
+  return room?.names.reduce((sum, quota) => sum + room.useOf(quota).bytes.used, 0) ?? 0;
 }
 
 const isSoleVoter = (host: InternalHost): boolean =>
