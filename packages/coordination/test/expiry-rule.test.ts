@@ -169,6 +169,19 @@ for (const [watcher, isPaced] of [
   });
 
 for (const [user, mapsOf] of Object.entries(mapUsers)) {
+  test(`H24: a range of a ${user} does not wait for the expired keys beyond its limit`, async (t) => {
+    const { cluster, clock, goDown } = await datedCluster();
+    const before = await mapsOf(cluster);
+    await flood(cluster, 10_000);
+    await clock.run(before.config.set('first', 1));
+    setDelay(cluster, 100);
+    await goDown(20_000);
+    const { config } = user === 'client' ? before : cluster.node('c').maps;
+    const types = entryTypesAt(cluster, 'c');
+    t.like(await clock.run(config.entries({ limit: 1 })), [{ key: 'first' }]);
+    t.true(deletionsIn(types) < floodKeys / 1_024 / 2, `${deletionsIn(types)} entries`);
+  });
+
   for (const [keys, expected] of [
     [{ ttlMs: 15_000 }, 'set'],
     [{}, 'PAXAKOS_MAP_FULL'],

@@ -213,9 +213,11 @@ export class MapTable {
   /** Yields the items of a range in its order. The table must not change meanwhile. */
   *range(range: KeyRange): IterableIterator<MapItem> {
     let left = range.limit;
+    if (left === 0) return;
     for (const [page, position] of this.#maps.get(range.map)?.positions(spanOf(range), range.reverse) ?? []) {
-      if (left-- === 0) return;
       yield page.itemAt(position);
+      // Look at no further key, because a read waits for each expired key that it meets.
+      if (--left === 0) return;
     }
   }
 
