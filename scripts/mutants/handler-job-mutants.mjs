@@ -13,14 +13,14 @@ const of = (file, tests, changes) =>
 
 export const handlerJobMutants = [
   ...of('coordination/state/combined/handler-jobs', simulation, [
-    ['a later entry repeats the jobs of a handler', '= [[], []]', '= [[], this.#operations]'],
+    ['a later entry repeats the jobs of a handler', 'this.#operations = [];', ''],
     ['a handler loses its job', 'changeJobs(this.#operations,', 'changeJobs(this.#operations.slice(1),'],
   ]),
   ...of('coordination/maps/transactions/with-jobs', simulation, [
-    ['a transaction commits without its job', 'jobPlanner(change,', 'jobPlanner(() => void change,'],
+    ['a transaction commits without its job', 'jobPlanner(change,', 'jobPlanner(() => Boolean(change),'],
   ]),
   ...of(
-    'coordination/maps/calls/run-calls',
+    'coordination/maps/calls/job-writer',
     ['schedules', 'campaigns/jobs'],
     [
       [
@@ -34,7 +34,7 @@ export const handlerJobMutants = [
   ...of('schedules/jobs/job-attempt', simulation, [
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
-  ...of('coordination/application-state/large-handler-jobs', handlers, [
+  ...of('coordination/application-state/handler-job-format', handlers, [
     ['an entry commits under the narrow limits after an outage', "throw withEffect(error, 'none');", 'return;'],
   ]),
   ...of('coordination/state/combined/handler-jobs', handlers, [
@@ -42,12 +42,14 @@ export const handlerJobMutants = [
     ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],
     ['a late plan is lost', '      this.#isApplying = false;', ''],
   ]),
+  ...of('coordination/state/table/job-table', handlers, [
+    ['one more job in a replay revives finished ones', 'Math.min(round, roundMax)', 'Math.min(round, roundMax, 0)'],
+  ]),
   ...of('coordination/state/table/map-table', handlers, [
-    ['a job shifts the versions of other keys', '++this.#lastJobVersion', '(++this.#version, ++this.#lastJobVersion)'],
     [
-      'one more job in a replay revives finished ones',
-      'Math.min(round, jobRoundMax)',
-      'Math.min(round, jobRoundMax, 0)',
+      'a job shifts the versions of other keys',
+      'const items = this.#itemsOf(jobsMap);',
+      'const items = (++this.#version, this.#itemsOf(jobsMap));',
     ],
   ]),
   ...of('paxakos/edits/value-digest', edits, [

@@ -14,27 +14,23 @@ const of = (file, tests, ...changes) =>
 export const jobGroupMutants = [
   ...of('schedules/jobs/job-group', simulation, [
     'the last job overtakes',
-    '? this.#queue.first :',
-    '? this.#queue.last :',
+    'this.#merged().next().value',
+    'this.#merged().toArray().at(-1)',
   ]),
   ...of('schedules/jobs/job-record', simulation, [
     'a retry is overtaken',
-    'Object.assign({}, holding(record),',
-    'Object.assign({}, record,',
+    'Object.assign({}, holding(head),',
+    'Object.assign({}, head,',
   ]),
   ...of(
-    'coordination/state/table/map-table',
+    'coordination/state/table/job-table',
     log,
     ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
     ['the log lets an old offer overtake', 'holds?.admits(key, group) && ', ''],
-    ['a replay refuses a start', 'groupIdOf(key, value)', 'groupIdOf(key, this.get(jobsMap, key)?.value)'],
-    ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
+    ['a replay refuses a start', 'groupIdOf(key, value)', 'groupIdOf(key, this.get(key)?.value ?? value)'],
+    ['a hold never ends', 'this.kinds.holds.free(key);', 'void key;'],
+    ['a failure ends the hold', ' && this.#groupFieldsOf(value).holdsGroup !== true', ''],
   ),
-  ...of('coordination/state/jobs/job-groups', log, [
-    'a failure ends the hold',
-    ' || fieldsOf(value).holdsGroup === true',
-    '',
-  ]),
   ...of('coordination/state/jobs/job-kinds', log, [
     'a snapshot loses the holds',
     'GroupHolds(frozen?.holds)',
@@ -58,21 +54,21 @@ export const jobGroupMutants = [
   ]),
   ...of('schedules/jobs/job-calls', cluster, [
     'retry loses the place',
-    'const plan = holding({',
-    'const plan = (holding && Object)({',
+    'holding({',
+    '(holding && Object)({',
     'through restarts',
   ]),
   ...of('schedules/jobs/job-attempt', cluster, [
     'a job whose handler was never called loses its place',
-    'record: holding(this.#record)',
-    'record: (holding && Object)(this.#record)',
+    'holding(this.#head)',
+    '(holding && Object)(this.#head)',
     'lock expires',
   ]),
   ...of(
-    'schedules/jobs/queued-job',
+    'schedules/jobs/job-group',
     cluster,
-    ['a date holds its group', "at > plannedAt ? 'later'", "at < 0 ? 'later'", 'at its date'],
-    ['a restore forgets the time of a plan', 'record.plannedAt ?? now', 'now', 'at its date'],
+    ['a date holds its group', 'at > plannedAt', 'at < -1', 'at its date'],
+    ['a restore forgets the time of a plan', 'plannedAt ?? now', '(plannedAt, now)', 'at its date'],
     ['a wrong clock holds a group', 'now + aheadMsMax', 'now + 1e6 * aheadMsMax', 'wrong clocks'],
   ),
   ...of('schedules/schedules-recipe', cluster, [
@@ -83,8 +79,8 @@ export const jobGroupMutants = [
   ]),
   ...of('schedules/jobs/group-round-robin', cluster, [
     'a job starts early',
-    "front.part !== 'dated' || front.dueAt <= now",
-    "part !== 'dated' || front.dueAt <= now",
+    'dueAt !== undefined && dueAt > now) nextAt',
+    'dueAt !== undefined && dueAt < 0) nextAt',
     'start early',
   ]),
 ];

@@ -34,7 +34,7 @@ export const jobMutants = [
     ['H111 a cancelled job is not aborted', 'by === this.#own?.token', 'true'],
     [
       'H111 a job that kills its process takes the others along',
-      'isSuspect(this.#record) ?',
+      'isSuspect(this.#head) ?',
       'isSuspect({ format: 1 }) ?',
     ],
   ),
@@ -43,11 +43,49 @@ export const jobMutants = [
     'if (isShared) this.#checkWithin(sharedMs);',
     'void [isShared, sharedMs];',
   ]),
-  ...of('schedules/src/jobs/job-queue', 'jobs', [
+  ...of('schedules/src/jobs/timeline', 'jobs', [
     'H111 a job runs before its date',
-    'job.dueAt > now',
-    'job.dueAt > now + 5_000',
+    'row[1] <= this.#now',
+    'row[1] <= this.#now + 5_000',
   ]),
+  ...of('schedules/src/jobs/due-order', 'job-retries', [
+    'H111 a due retry goes behind the backlog',
+    '[id, at, version, dueAt]',
+    '[id, dueAt + 0 * at, version, dueAt]',
+    'by its at',
+  ]),
+  ...of('schedules/src/jobs/job-calls', 'job-conditions', [
+    'H111 a plan with if absent replaces a job',
+    '{ version: 0, value }',
+    '{ value }',
+  ]),
+  ...of('coordination/src/maps/transactions/with-jobs', 'job-conditions', [
+    'H120 a transaction with if absent revives a cancelled job',
+    "run?.state === 'cancelled') return false;",
+    "run?.state === 'cancelled' && !ifAbsent) return false;",
+  ]),
+  ...mutantsOf(
+    'packages/coordination/src/state/entries/job-value.ts',
+    [
+      [
+        'H111 a new head loses the data of a job of 0.11',
+        'joined(value.subarray(from, to), emptyBody)',
+        'value.slice(to, from)',
+      ],
+      ['H111 a quote in the data ends it', 'if (value[at] === backslash) at += 1;', 'void backslash;'],
+    ],
+    ['coordination', 'job-runs'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/batch-format.ts',
+    [['H41 jobs pass the gate of formats', 'host.allowsNextFormat() ?', 'host ?']],
+    ['paxakos', 'handler-jobs'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/map-guard.ts',
+    [['H41 a client raises the format of the maps', 'version <= format ?', 'format > 0 || format < 1 ?']],
+    ['coordination', 'client-guard'],
+  ),
   ...of(
     'schedules/src/jobs/handle-loop',
     'jobs',
@@ -70,18 +108,12 @@ export const jobMutants = [
   ),
   ...mutantsOf(
     'packages/schedules/src/jobs/job-calls.ts',
-    [
-      [
-        'H120 a plan revives a cancelled job',
-        "run === undefined || run.state === 'over'",
-        "run?.state !== 'cancelled'",
-      ],
-    ],
+    [['H120 a plan revives a cancelled job', "enclosing?.state === 'over' ?", "enclosing?.state !== 'cancelled' ?"]],
     ['schedules', 'campaigns/job-problems'],
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/transactions/with-jobs.ts',
-    [['H120 a transaction revives a cancelled job', 'write(operation, isOwn)', 'write(operation)']],
+    [['H120 a transaction revives a cancelled job', "'absent' : 'present')", "'absent' : undefined)"]],
     ['schedules', 'campaigns/job-problems'],
   ),
   ...mutantsOf(
@@ -97,7 +129,7 @@ export const jobMutants = [
     ['coordination', 'job-runs'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/state/table/map-table.ts',
+    'packages/coordination/src/state/table/job-table.ts',
     [
       [
         'H121 a run begins for another version',

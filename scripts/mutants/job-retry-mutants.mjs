@@ -19,14 +19,24 @@ export const jobRetryMutants = [
   ...mutantsOf(
     'packages/schedules/src/jobs/run-now.ts',
     [
-      ['H120 steering: runNow revives a cancelled job', '{ ...options, if: job.version }', 'options', 'revives'],
+      [
+        'H120 steering: runNow revives a cancelled job',
+        'rewritten(job, head)',
+        '{ ...rewritten(job, head), version: undefined }',
+        'revives',
+      ],
       [
         'H121 steering: runNow moves a job whose date has passed',
-        '(dueAtOf(record) ?? now) <= now',
-        'dueAtOf(record) === undefined',
+        '(dueAtOf(head) ?? now) <= now',
+        'dueAtOf(head) === undefined',
         'order of the calls',
       ],
-      ['H121 steering: runNow moves a job that has joined', "?.part === 'queue'", "?.part === 'holder'", 'is ahead'],
+      [
+        'H121 steering: runNow moves a job that has joined',
+        '(head.at ?? 0) <= enqueuedAt(head, now)',
+        'enqueuedAt(head, now) < 0',
+        'is ahead',
+      ],
     ],
     retries,
   ),
@@ -47,19 +57,12 @@ export const jobRetryMutants = [
   ),
   ...mutantsOf(
     'packages/schedules/src/jobs/job-group.ts',
-    [['H121 steering: a late plan hides a dated job', 'else passed.add(next.value);', 'else break;', 'commits late']],
+    [['H121 steering: a late plan hides a dated job', 'else passed.add(next);', 'else break;', 'commits late']],
     ['schedules', 'campaigns/job-groups'],
   ),
   ...mutantsOf(
     'packages/schedules/src/jobs/job-calls.ts',
-    [
-      [
-        'H111 a bulk run-now takes a job with a later date',
-        'onlyRetry && recordIn',
-        'false && recordIn',
-        'run-now-all',
-      ],
-    ],
+    [['H111 a bulk run-now takes a job with a later date', 'onlyRetry && headIn', 'false && headIn', 'run-now-all']],
     ['admin', 'faults/actions'],
   ),
   ...mutantsOf(

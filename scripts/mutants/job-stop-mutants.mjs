@@ -162,11 +162,11 @@ export const jobStopMutants = [
     "{'mail'}",
     'rights',
   ]),
+  ...inLog('jobs/job-kinds', ['H121 a snapshot forgets the pauses', '[...this.paused]', '[]']),
   ...inLog(
-    'jobs/job-kinds',
-    ['H121 a run begins during a pause', ' && hasRun(value)', ' && hasRun(value) && false'],
+    'table/job-table',
+    ['H121 a run begins during a pause', '.run !== undefined', '.run === null'],
     ['H121 a pause refuses the end of a run', '.run !== undefined', ' !== undefined'],
-    ['H121 a snapshot forgets the pauses', '[...this.paused]', '[]'],
+    ['H121 a start ignores its further conditions', '[...call.conditions, {', '[{'],
   ),
-  ...inLog('table/map-table', ['H121 a start ignores its further conditions', '[...call.conditions, {', '[{']),
 ];

@@ -81,6 +81,7 @@ export const stoppedMutants = [
   ...mutantsOf(
     'packages/paxakos/src/stand-in.ts',
     [
+      ['H106 a command raises any format', 'formats[format] ?? 1', 'formats[format] ? 254 : 1', 'raises no format'],
       ['H109 a command migrates the state', '{ memberVersion: false }', '{ memberVersion: true }', 'own state'],
       ['H109 a backup drops an own state', 'freeze: () => frozen', 'freeze: () => frozen && 100', 'own state'],
       [

@@ -21,13 +21,7 @@ export const valueMutants = [
   ),
   ...mutantsOf(
     'packages/coordination/src/state/jobs/handler-planner.ts',
-    [
-      [
-        'H112 the stored plan of a handler changes its effect',
-        'format >= commonRulesVersion',
-        'format >= wideLimitsVersion',
-      ],
-    ],
+    [['H112 the stored plan of a handler changes its effect', 'format >= headsVersion', 'format >= wideLimitsVersion']],
     ['coordination', 'handler-planner'],
   ),
 ];

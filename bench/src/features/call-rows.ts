@@ -82,6 +82,13 @@ export const callRows: readonly Row[] = [
   coldRow('new-lock', 'a lock', 'lock', 'Redlock'),
 ];
 
+const jobDataRow = (name: string, size: string, more: Details): Row =>
+  row(`jobs-data-${name}`, `a job with ${size} of data, \`concurrency\` 16`, 'jobs', {
+    ...bullmq,
+    inFlight: 16,
+    ...more,
+  });
+
 export const jobRows: readonly Row[] = [
   row('jobs-16', 'an empty job, `concurrency` 16', 'jobs', { ...bullmq, inFlight: 16, count: 2_000, target: 0.8 }),
   row('jobs-1', 'an empty job, `concurrency` 1', 'jobs', { ...bullmq, count: 300, target: 2 }),
@@ -91,12 +98,10 @@ export const jobRows: readonly Row[] = [
     groups: 100,
     count: 1_000,
   }),
-  row('jobs-data', 'a job with 2 kB of data, `concurrency` 16', 'jobs', {
-    ...bullmq,
-    ...smallJson,
-    inFlight: 16,
-    count: 500,
-  }),
+  jobDataRow('30b', '30 bytes', { value: ['json', 30], count: 2_000, target: 0.8 }),
+  jobDataRow('2kb', '1.8 kB', { value: ['json', 1_800], count: 1_000, target: 1 }),
+  jobDataRow('19kb', '19 kB', { value: ['json', 19_000], count: 300, target: 1.2 }),
+  jobDataRow('200kb', '200 kB', { value: ['json', 200_000], count: 100 }),
   row('jobs-plan', '`plan`, 64 in flight', 'plan', { ...bullmq, ...many, count: 1_000 }),
   row('jobs-delay', '`plan` until the job runs', 'jobDelay', bullmq),
   row('schedule', '`trigger` until the schedule runs', 'trigger', bullmq),

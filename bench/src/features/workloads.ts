@@ -28,6 +28,8 @@ export function sampleValue({ value }: Shape): Value {
   if (value === undefined) return payloadText;
   const [type, bytes] = value;
   if (type === 'bytes') return new Uint8Array(randomBytes(bytes));
+  // `{"id":""}` has 9 bytes.
+  if (bytes < 66) return { id: 'x'.repeat(bytes - 9) };
   // Each item has about 66 bytes.
   const itemOf = (_: unknown, id: number): object => ({
     id,

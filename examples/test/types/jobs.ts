@@ -126,3 +126,15 @@ export async function entrances(): Promise<void> {
   const plain = await startReplica({ storage: 'data', schedules: true });
   true satisfies Same<typeof plain.schedules, Schedules>;
 }
+
+export async function ifAbsent(): Promise<void> {
+  const { maps, schedules } = await startReplica({ storage: 'data', jobs, maps: { stock: true } });
+  (await schedules.plan('ping', '1', { if: 'absent' })) satisfies boolean;
+  (await maps.transaction((_, { plan }) => plan('mail', '1', { data: { to: 'ada' }, if: 'absent' }))) satisfies boolean;
+  await (schedules.plan('ping', '1') satisfies Promise<void>);
+  const enqueue = <Kind extends keyof typeof jobs>(kind: Kind, data: JobInput<(typeof jobs)[Kind]>): Promise<boolean> =>
+    schedules.plan(kind, '1', { data, if: 'absent' });
+  await enqueue('mail', { to: 'ada' });
+  // @ts-expect-error: the kind needs data
+  await schedules.plan('mail', '1', { if: 'absent' });
+}

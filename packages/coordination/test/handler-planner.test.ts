@@ -4,12 +4,23 @@ import { recipeCodec } from '../src/state/entries/recipe-codec.ts';
 import { handlerPlanner } from '../src/state/jobs/handler-planner.ts';
 
 const instant = Temporal.Instant.fromEpochMilliseconds(1_800_000_000_000);
-const given = [instant, { at: instant }, { data: [JSON.rawJSON('1')] }, { at: new Date(5) }, new Date(5)];
+const given = [
+  instant,
+  { at: instant },
+  { data: [JSON.rawJSON('1')] },
+  { at: new Date(5) },
+  new Date(5),
+  { if: 'absent' },
+];
 
 function effectOf(format: number, options: object): unknown {
   let effect: unknown;
+  const write = ({ value }: { value?: Uint8Array }): boolean => {
+    effect = value && recipeCodec.decode(value);
+    return true;
+  };
   try {
-    handlerPlanner(format, ({ value }) => (effect = value && recipeCodec.decode(value))).plan('kind', 'key', options);
+    handlerPlanner(format, write).plan('kind', 'key', options);
     return effect;
   } catch (error) {
     return Object(error).code;
@@ -25,6 +36,7 @@ test("a handler's plan keeps its effect below format 11", (t) => {
       { format: 1, data: [{ rawJSON: '1' }] },
       { format: 1, at: 5 },
       'PAXAKOS_INVALID',
+      'PAXAKOS_INVALID',
     ],
   );
 });
@@ -38,6 +50,7 @@ test("a handler's plan follows the common rules from format 11 on", (t) => {
       'PAXAKOS_INVALID',
       { format: 1, at: 5 },
       'PAXAKOS_INVALID',
+      { format: 1 },
     ],
   );
 });

@@ -231,5 +231,40 @@ test('H121: a start takes effect together with its conditions and operations, or
   const offered = versionOf('mail\nb');
   t.not(start('x', {}, parts), undefined);
   t.is(start('y', { key: 'mail\nb' }, parts), undefined);
-  t.deepEqual([versionOf('mail\nb'), state().maps.runs?.tokenOf('mail\nb')], [offered, undefined]);
+  t.deepEqual([versionOf('mail\nb'), state().maps.jobs.runs?.tokenOf('mail\nb')], [offered, undefined]);
+});
+
+const textOf = (bytes: Uint8Array | undefined): string => new TextDecoder().decode(bytes);
+const data = String.raw`{"data":["}",{"a":"\\"}],"text":"\",\"data\":\n"}`;
+
+for (const [name, stored, body] of [
+  ['of format 11', `{"format":1\n,"data":${data}}`, `,"data":${data}}`],
+  ['of 0.11 with its data last', `{"format":1,"at":5,"data":${data}}`, `,"data":${data}}`],
+  [
+    'of 0.11 amid its attempts',
+    `{"format":1,"last":{"error":",\\"data\\":1"},"data":${data},"plan":7}`,
+    `,"data":${data}}`,
+  ],
+  ['of 0.11 without data', '{"format":1,"last":{"attempt":1,"data":1}}', '}'],
+] as const)
+  test(`H111: a start and a new head keep the data of a job ${name}`, (t) => {
+    const { call, start, state, versionOf } = log();
+    const job = { map: jobsMap, key };
+    const store = () => call({ operations: [{ ...job, value: bytesOf(stored) }] });
+    store();
+    t.is(state().maps.format, 10);
+    const conditions = [{ ...job, version: versionOf() }];
+    call({ conditions, operations: [{ ...job, value: bytesOf('{"format":1,"at":9\n'), keepsBody: true }] });
+    t.is(textOf(state().maps.get(jobsMap, key)?.value), `{"format":1,"at":9\n${body}`);
+    store();
+    const token = start('x', { head: bytesOf('{"token":'), tail: bytesOf('\n'), keepsBody: true });
+    t.is(textOf(state().maps.get(jobsMap, key)?.value), `{"token":${token}\n${body}`);
+    t.is(state().maps.format, 11);
+  });
+
+test('H41: a batch of version 10 cannot have a step that keeps the body of a job', (t) => {
+  const { apply, state } = log();
+  const operations = [{ map: jobsMap, key, value: bytesOf('{"format":1\n'), keepsBody: true }];
+  apply({ type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]).with(0, 10) });
+  t.deepEqual([state().maps.format, textOf(state().maps.get(jobsMap, key)?.value)], [10, '{}']);
 });

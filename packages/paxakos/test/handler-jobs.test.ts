@@ -229,7 +229,7 @@ test('H112: a handler plans a large job from the first entry on, but not in the 
     install({ checkAppends }) {
       checkAppends((entry) => {
         const bytes = entry.type === 'map/batch' ? Reflect.get(entry, 'bytes') : [];
-        if (bytes[0] === 10) Reflect.set(entry, 'bytes', bytes.slice(1).with(0, 9));
+        if (bytes[0] >= 10) Reflect.set(entry, 'bytes', bytes.slice(1).with(0, 9));
       });
       return {};
     },
@@ -291,4 +291,49 @@ test('a limit stays that a member has set before the other members started', asy
   await cluster.clock.run(setting);
   await cluster.act(() => {});
   t.like(await cluster.clock.run(maps.getLimits()), { keysMax: 65_536 });
+});
+
+const planByNewRules: Act = ({ plan }) => {
+  for (const data of ['first', 'second']) plan('mail', 'once', { data, if: 'absent' });
+  plan('mail', 'instant', { at: Temporal.Instant.from('8000-01-01T00:00Z') });
+};
+
+test('H112: a handler plans by the rules of format 11 from the first entry on', async (t) => {
+  const cluster = new Planning(['a', 'b', 'c']);
+  await cluster.start('a', cluster.member, options);
+  const appending = cluster
+    .node('a')
+    .append({ id: 'act', type: 'act', at: cluster.acts.push(planByNewRules) - 1 } as never);
+  await cluster.clock.pass(1_000);
+  for (const id of ['b', 'c']) await cluster.start(id, cluster.member, options);
+  await cluster.clock.run(appending);
+  t.deepEqual([await cluster.keys(), await cluster.keys('paxakos/invalid')], [['instant', 'once'], []]);
+  await cluster.act(({ plan }) => t.is(plan('mail', 'once', { data: 'third', if: 'absent' }), undefined));
+  await cluster.handle();
+  t.deepEqual(cluster.runs, ['once first']);
+});
+
+test('H41: formatVersionMax on one member keeps jobs in format 10, and format 11 follows its removal', async (t) => {
+  const cluster = new Planning(['a', 'b', 'c']);
+  const versions = new Set<number>();
+  const spy = defineInternalDecoration()({
+    name: 'spy',
+    install({ checkAppends }) {
+      checkAppends((entry) => void (entry.type === 'map/batch' && versions.add(Reflect.get(entry, 'bytes')[0])));
+      return {};
+    },
+  });
+  for (const id of ['a', 'b']) await cluster.start(id, cluster.member, { ...options, decorations: [spy] });
+  await cluster.start('c', cluster.member, { ...options, formatVersionMax: 10 });
+  await cluster.act(planByNewRules);
+  await cluster.clock.run(cluster.schedules().plan('mail', 'old', { data: 1 }));
+  await cluster.handle();
+  t.deepEqual([cluster.runs, [...versions]], [['old 1'], [10]]);
+  t.is((await cluster.keys('paxakos/invalid')).length, 3);
+  await cluster.stop('c');
+  await cluster.start('c', cluster.member, options);
+  await cluster.clock.pass(3_000);
+  await cluster.act(planByNewRules);
+  await cluster.clock.pass(1_000);
+  t.deepEqual([await cluster.keys(), [...versions]], [['instant'], [10, 11]]);
 });

@@ -136,7 +136,7 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
     const parts = this.#parts;
     const warn = (reason: string): void => parts.reportTrouble({ type: 'warning', reason });
     const schemas = declared && new JobSchemas(declared, parts.clock, warn);
-    const { map: jobs, runs } = jobsBeside(parts.data, {
+    const { map: jobs, writer } = jobsBeside(parts.data, {
       validData: (kind, data) => (schemas === undefined ? data : schemas.validateAtOnce(kind, data)),
       trace: () => parts.probe.traceparent?.(),
     });
@@ -148,7 +148,7 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
     };
     const calls = Object.assign(
       this,
-      jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }, schemas),
+      jobCalls({ ...parts, jobs, writer, slicer, countRun, suspects: new Semaphore(1) }, schemas),
     );
     new OpenCalls({ plan: { callBytesMax: dataBytesMax } }).limit('schedules', calls, limitedCalls);
     return outsideTransactions('schedules', calls, callsOutsideTransactions);

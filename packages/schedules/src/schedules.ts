@@ -1,4 +1,11 @@
-import type { JobData, KnownKind, PlanArguments, PointInTime, SignalOptions } from '@paxakos/coordination';
+import type {
+  IfAbsentOptions,
+  JobData,
+  KnownKind,
+  PlanArguments,
+  PointInTime,
+  SignalOptions,
+} from '@paxakos/coordination';
 import type {
   CancelJobOptions,
   HandleOptions,
@@ -109,6 +116,11 @@ export type JobStatusOf<Jobs, Kind> = Kind extends keyof Jobs
  * (`PAXAKOS_INVALID`) if the kind is not declared, and `plan` if the schema refuses `data`.
  */
 export interface TypedSchedules<Jobs> extends Omit<Schedules, Exclude<keyof JobCalls, 'jobKinds'>> {
+  plan<Kind extends keyof Jobs & string>(
+    kind: Kind,
+    key: string,
+    options: IfAbsentOptions<Jobs[Kind], SignalOptions>,
+  ): Promise<boolean>;
   plan<Kind extends keyof Jobs & string>(
     kind: Kind,
     key: string,

@@ -7,7 +7,7 @@ import { RunNowWriter } from '../src/jobs/run-now.ts';
 
 test('H121: calls of runNow write in their order, even if a read between them fails', async (t) => {
   const written: string[] = [];
-  const writer = new RunNowWriter({ set: async (id: string) => written.push(id) } as never);
+  const writer = new RunNowWriter({ change: async (id: string) => written.push(id) } as never);
   const value = new TextEncoder().encode('{"format":2,"group":"g","plannedAt":1,"at":90000}');
   const read: [StoredJob, ClusterTime] = [
     { key: 'any', version: 1, state: 'waiting', value },
@@ -15,9 +15,9 @@ test('H121: calls of runNow write in their order, even if a read between them fa
   ];
   const slow = flushMicrotasks().then(() => read);
   await Promise.allSettled([
-    writer.write('first', slow, {}),
-    writer.write('failed', Promise.reject(new Error('no majority')), {}),
-    writer.write('last', Promise.resolve(read), {}),
+    writer.write('first', slow),
+    writer.write('failed', Promise.reject(new Error('no majority'))),
+    writer.write('last', Promise.resolve(read)),
   ]);
   t.deepEqual(written, ['first', 'last']);
 });

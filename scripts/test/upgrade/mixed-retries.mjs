@@ -8,6 +8,9 @@ const hourMs = 3_600_000;
 const epochMs = Date.parse('2027-01-01T00:00:00Z');
 const never = Number.POSITIVE_INFINITY;
 
+/** The data of a job has what a release could mistake for the end of a field, or for the head of the job. */
+export const dataOf = (key) => ({ data: [key, '",}\n\\'], run: { token: -1 } });
+
 export class MixedRetries extends TwoReleases {
   /**
    * Each job whose plan was called, by key. It has joined its group after `joinsFrom`, and before `joinedBy`. `hurriedUntil` is the end of the
@@ -39,8 +42,8 @@ export class MixedRetries extends TwoReleases {
     void process.api.schedules.handle(kind, (run) => this.#serve(process, run), { ...options, jitter });
   }
 
-  async #serve({ api, clock, release }, { key, group, attempt, token }) {
-    const run = { key, group, attempt, token, startedAt: this.clock.now };
+  async #serve({ api, clock, release }, { key, group, data, attempt, token }) {
+    const run = { key, group, data, attempt, token, startedAt: this.clock.now };
     this.runs.push(run);
     // A wait counts only if its failure was recorded before the process lost its lock.
     if (attempt > 1) run.last = (await api.schedules.job(kind, key))?.last;
@@ -64,7 +67,7 @@ export class MixedRetries extends TwoReleases {
     this.jobs.set(job.key, job);
     const at = isDelayed ? new Date(epochMs + 2 * hourMs) : undefined;
     this.#anyProcess()
-      .api.schedules.plan(kind, job.key, { group: job.group, at })
+      .api.schedules.plan(kind, job.key, { group: job.group, at, data: dataOf(job.key) })
       .then(
         () => Object.assign(job, { isPlanned: true }, !isDelayed && { joinedBy: this.clock.now }),
         ({ code }) => this.#count('plan', code),

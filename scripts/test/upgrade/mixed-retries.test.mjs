@@ -1,4 +1,5 @@
 // Goal: `runNow` and named waits never break the order of a group, also in a cluster with processes of the previous release (H121).
+// Each run gets the data of its job, whichever releases have rewritten the job.
 // Method: the real code of both releases runs jobs under seeded faults on a virtual clock, while members change their release. `FROM` and
 // `SEEDS` choose other seeds.
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -6,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { seedCount } from '@paxakos/testing';
 import test from 'ava';
-import { MixedRetries } from './mixed-retries.mjs';
+import { dataOf, MixedRetries } from './mixed-retries.mjs';
 import { applyFaults, loadReleases } from './two-releases.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'paxakos-retries-'));
@@ -76,6 +77,7 @@ for (const [cluster, other, few] of [
         [...new Set(runs.map(({ group }) => group))].flatMap((group) => [...flawsOf(world, group)]),
         [],
       );
+      for (const { key, data } of runs) t.deepEqual(data, dataOf(key));
       const succeeded = new Set(runs.filter(({ hasSucceeded }) => hasSucceeded).map(({ key }) => key));
       t.deepEqual(
         [...jobs.values()].filter(({ isPlanned, key }) => isPlanned && !succeeded.has(key)),

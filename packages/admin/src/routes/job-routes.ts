@@ -69,7 +69,7 @@ async function listJobs(call: Call): Promise<JobsAnswer> {
   const limit = fields.integer('limit', 1, pageLengthMax) ?? 100;
   const range = { ...fields.some('state', 'group'), after: fields.text('after', '') };
   await schedulesOf(call);
-  const latestVersion = currentMaps(node.host)?.lastJobVersion ?? 0;
+  const latestVersion = currentMaps(node.host)?.jobs.lastVersion ?? 0;
   // A few large jobs fill a page, so the portions begin small. A group's listing may repeat a job, so they are collected by key.
   const found = new Map<string, JobStatus>();
   for (let [after, portion] = [range.after, firstPortion]; ; portion *= 2) {

@@ -1,6 +1,6 @@
 // Goal: a command uses the directory of a stopped service only as far as that is safe. Method: real members write directories, and the
 // requests of commands run in this process. `stopped-repair.test.ts` runs the program.
-import { chownSync, existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -241,14 +241,32 @@ for (const options of [{ formatVersionMax: 10 }, { codec: { ...jsonCodec } }])
     t.deepEqual(filesIn(directory, /^snapshot/), snapshots);
   });
 
-test('H106: a change raises no format beyond that of a service with formatVersionMax', async (t) => {
+for (const formatVersionMax of [10, 11])
+  test(`H106: a change raises no format beyond that of a service with formatVersionMax ${formatVersionMax}`, async (t) => {
+    const directory = dataFolder(t);
+    const node = await startService(t, directory, { formatVersionMax });
+    await node.maps.config.set('limit', 1);
+    await node.stop();
+    // A change of jobs uses format 11 where it may. The second command gets the limit from the first one.
+    for (const kind of ['mail', 'sms']) await post(directory, '/api/jobs/pause', { kind });
+    t.is(/"format":(\d+)/.exec(String(await backupOf(directory)))?.[1], `${formatVersionMax}`);
+  });
+
+test('H106: a backup keeps the stored format, although the last host could have used a later one', async (t) => {
   const directory = dataFolder(t);
   const node = await startService(t, directory, { formatVersionMax: 10 });
-  await node.maps.config.set('limit', 1);
+  await node.maps.config.set('limit', 1, { ttlMs: 600_000 });
   await node.stop();
-  // The second command gets the limit from the first one.
-  for (const value of [2, 3]) await post(directory, '/api/map/set', { ...key, value, ttlMs: 600_000 });
-  t.is(/"format":(\d+)/.exec(String(await backupOf(directory)))?.[1], '10');
+  // A host beside a replica of 0.11 leaves such a claim.
+  const claim = join(directory, 'claim-1');
+  writeFileSync(claim, readFileSync(claim, 'utf8').replace('"maps":10', '"maps":11'));
+  const backup = await asCommand(directory, async (client) => {
+    await client.get('/api/jobs', {});
+    return Buffer.concat(await (await client.open('GET', '/api/backup', {})).toArray());
+  });
+  t.is(/"format":(\d+)/.exec(String(backup))?.[1], '10');
+  await post(directory, '/api/jobs/pause', { kind: 'mail' });
+  t.is(/"format":(\d+)/.exec(String(await backupOf(directory)))?.[1], '11');
 });
 
 test('a read meets the limits and the form of values that a write of the service would meet', async (t) => {

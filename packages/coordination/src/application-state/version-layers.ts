@@ -2,8 +2,8 @@ import { optional } from '@paxakos/core/contracts';
 import { defineInternalDecoration } from '@paxakos/core/internal';
 import type { ClientServices } from '@paxakos/link';
 import { CheckedAppends } from './checked-appends.ts';
+import { raiseFormatForHandlers } from './handler-job-format.ts';
 import { watchHandlerJobs } from './handler-job-watch.ts';
-import { allowLargeHandlerJobs } from './large-handler-jobs.ts';
 import type { MemberVersion } from './member-version.ts';
 import { versionedQueries } from './serve-queries.ts';
 import { newestReads } from './versions/newest-reads.ts';
@@ -46,7 +46,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
   const checks = defineInternalDecoration()({
     name: 'entryChecks',
     install(host): object {
-      if (hasSchedules) allowLargeHandlerJobs(host);
+      if (hasSchedules) raiseFormatForHandlers(host);
       const made = new CheckedAppends(host, versions, versionSwitch);
       appends = made;
       if (isVersioned || hasSchemas)

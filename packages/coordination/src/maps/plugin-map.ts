@@ -5,7 +5,7 @@ import { jobsMap } from '../state/entries/map-entry.ts';
 import { recipeCodec } from '../state/entries/recipe-codec.ts';
 import type { PlanRules } from '../state/jobs/job-plans.ts';
 import type { ClusterMap } from './calls/cluster-map.ts';
-import type { RunCalls } from './calls/run-calls.ts';
+import type { JobWriter } from './calls/job-writer.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
 import type { TransactionMap } from './transactions/map-transaction.ts';
 import type { TransactionOptions } from './transactions/transaction-runner.ts';
@@ -19,7 +19,7 @@ export interface PluginMap {
 /** The map of a recipe. */
 export type RecipeData = PluginMap;
 
-const runCalls = new WeakMap<RecipeData, RunCalls | undefined>();
+const jobWriters = new WeakMap<RecipeData, JobWriter | undefined>();
 const owners = new WeakMap<RecipeData, object>();
 
 /** Returns a further map of the member or the client whose API is `maps`. Applications do not need this function. */
@@ -33,7 +33,7 @@ export function pluginMap(maps: object, name: string): RecipeData {
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),
   };
   owners.set(data, maps);
-  runCalls.set(data, openerOf(own)?.runs);
+  jobWriters.set(data, openerOf(own)?.jobWriter);
   return data;
 }
 
@@ -41,11 +41,11 @@ export function pluginMap(maps: object, name: string): RecipeData {
  * Returns the map of jobs of the member or client to which `data` belongs. From then on, the transactions of that process may plan jobs, by `rules`.
  * Applications do not need this function.
  */
-export function jobsBeside(data: RecipeData, rules: PlanRules): RecipeData & { readonly runs: RunCalls } {
+export function jobsBeside(data: RecipeData, rules: PlanRules): RecipeData & { readonly writer: JobWriter } {
   const maps = owners.get(data) as object;
   const jobs = pluginMap(maps, jobsMap);
   openerOf(maps)?.allowPlanning(rules);
-  return { ...jobs, runs: runCalls.get(jobs) as RunCalls };
+  return { ...jobs, writer: jobWriters.get(jobs) as JobWriter };
 }
 
 /**

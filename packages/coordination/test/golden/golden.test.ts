@@ -8,6 +8,7 @@ import { coordinated, type MapOperation } from '../../src/index.ts';
 import { encodeKeys, encodeResults } from '../../src/maps/wire/key-query.ts';
 import { combinedState } from '../../src/state/combined/coordinated.ts';
 import { encodeBatch } from '../../src/state/entries/map-batch.ts';
+import { handlerPlanner } from '../../src/state/jobs/handler-planner.ts';
 import { jobPlanner } from '../../src/state/jobs/job-plans.ts';
 import { batchOf } from '../stored-batch.ts';
 
@@ -148,7 +149,7 @@ test('golden: the formats of version 5', (t) => {
 
 test('golden: the formats of version 6', (t) => {
   const operations: MapOperation[] = [];
-  const { plan, cancel } = jobPlanner((operation) => operations.push(operation));
+  const { plan, cancel } = handlerPlanner(6, (operation) => operations.push(operation) > 0);
   plan('mail', 'a', { at: new Date(5), data: [1] });
   cancel('mail', 'b');
   const step = { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobQuota: true } as const;
@@ -221,10 +222,8 @@ test('golden: the formats of version 9', (t) => {
   ]);
   const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
   const actual = { batch: hex(bytes), outcomes: hex(outcomes[1]), state: frozen };
-  const planned: MapOperation[] = [];
-  const rules = { validData: (_: string, data: unknown) => data, trace: () => undefined };
-  const origin = { tokenOf: () => undefined, clock: { wallNow: () => 5 } as never, rules };
-  jobPlanner((operation) => planned.push(operation), origin).plan('mail', 'a', { group: 'g', data: 1 });
+  const job = new TextEncoder().encode('{"format":2,"group":"g","plannedAt":5,"data":1}');
+  const planned = [{ map: 'paxakos/jobs', key, value: job }];
   const claim = new TextEncoder().encode('{"format":2,"group":"g","holdsGroup":true,"token":');
   const step = { kind: 'start', key, lock: 'l', holder: 2, version: 1, head: claim, tail: Uint8Array.of(125) } as const;
   const grouped = batchOf(9, [
@@ -258,4 +257,26 @@ test('golden: the formats of version 10', (t) => {
   );
   const actual = { batches: [dated, bytes].map(hex), outcomes: hex(outcomes.at(-1)), state: frozen };
   t.deepEqual(actual, goldenOf(10));
+});
+
+test('golden: the formats of version 11', (t) => {
+  const claims = [{ names: ['l'], claim: 'c', limit: 1, queue: false }];
+  const take = { type: 'lease/take', version: 1, session: 's', holder: 'a', durationMs: 9, claims };
+  const none = { conditions: [], operations: [] };
+  const planned: MapOperation[] = [];
+  const rules = { validData: (_: string, data: unknown) => data, trace: () => undefined };
+  const origin = { tokenOf: () => undefined, clock: { wallNow: () => 5 } as never, rules };
+  const { plan } = jobPlanner((operation) => planned.push(operation) > 0, origin);
+  plan('mail', 'a', { group: 'g', data: 1 });
+  plan('mail', 'b');
+  const head = new TextEncoder().encode('{"format":2,"group":"g","holdsGroup":true,"token":');
+  const run = { key: 'mail\na', lock: 'l', holder: 2, version: 1, head, tail: Uint8Array.of(10) };
+  const rewrite = { map: 'paxakos/jobs', key: 'mail\nb', value: new TextEncoder().encode('{"format":1,"at":7\n') };
+  const bytes = encodeBatch([
+    { ...none, operations: planned },
+    { ...none, step: { kind: 'start', ...run, keepsBody: true } },
+    { ...none, operations: [{ ...rewrite, keepsBody: true }] },
+  ]);
+  const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
+  t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[1]), state: frozen }, goldenOf(11));
 });

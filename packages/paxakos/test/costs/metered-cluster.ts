@@ -35,6 +35,11 @@ export class MeteredCluster extends MemberCluster {
     return { rounds: Math.max(...this.ids.map((id) => this.node(id).round)), syncs: this.#syncs, bytes: this.#bytes };
   }
 
+  /** The bytes of the records that the leader has stored. */
+  get loggedBytes(): number {
+    return (this.#disks.get(this.leader) as TestDisk).records.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  }
+
   get leader(): string {
     const leader = this.ids.find((id) => this.node(id).status === 'leading');
     if (leader === undefined) throw new Error(`no member leads at ${this.clock.now} ms`);

@@ -1,7 +1,7 @@
 import type { CallResult, Costs } from './measure.ts';
 
 /** The widths are fixed, so that a new figure changes no other line. */
-const line = (label: string, figures: readonly (number | string)[], failures = ''): string =>
+export const line = (label: string, figures: readonly (number | string)[], failures = ''): string =>
   `${label.padEnd(16)}${figures.map((figure) => String(figure).padStart(11)).join('')}  ${failures}`.trimEnd();
 
 /** The first line of the table. */

@@ -11,9 +11,10 @@ const value = 'x'.repeat(250_000);
 type Member = Replica<{ m: string }>;
 
 const options = { maps: { m: true }, locks: true, logger: false } as const;
-const entrances: Readonly<Record<string, (storage: string) => Promise<unknown>>> = {
-  startNode: (storage) => startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:', storage }),
-  startReplica: (storage) => startReplica({ ...options, storage }),
+const entrances: Readonly<Record<string, (storage: string, more?: object) => Promise<unknown>>> = {
+  startNode: (storage, more) =>
+    startNode({ ...options, ...more, id: 'a', members: ['a'], transport: 'memory:', storage }),
+  startReplica: (storage, more) => startReplica({ ...options, ...more, storage }),
 };
 
 const codesOf = async (member: Member): Promise<string[]> => (await member.health()).details.map(({ code }) => code);
@@ -57,6 +58,33 @@ for (const [entrance, start] of Object.entries(entrances)) {
     await member.maps.m.set('after', value);
     t.false((await codesOf(member)).includes('snapshotsFailing'));
   });
+
+  for (const how of ['run', 'cancelled'])
+    test(`H131 ${entrance}: jobs that have filled the volume can be ${how} after a restart, which frees it`, async (t) => {
+      const storage = join(smallDisk(t, '64m'), 'data');
+      const data = value.slice(0, 100_000);
+      const keys: string[] = [];
+      {
+        await using member = (await start(storage, { schedules: true })) as Member;
+        const fill = async (): Promise<void> => {
+          for (; ; keys.push(`${keys.length}`)) await member.schedules.plan('mail', `${keys.length}`, { data });
+        };
+        await t.throwsAsync(fill, { code: 'PAXAKOS_UNACCEPTABLE' });
+        t.true(keys.length > 250, `${keys.length} jobs`);
+      }
+      await using member = (await start(storage, { schedules: true })) as Member;
+      const intact = new Set<string>();
+      const failOnce = (run: { key: string; data: unknown; attempt: number }): void => {
+        if (run.attempt === 1) throw new Error('it is down');
+        if (run.data === data) intact.add(run.key);
+      };
+      if (how === 'run') void member.schedules.handle('mail', failOnce, { failed: 'retry', backoffMs: 1 });
+      else for (const key of keys) await member.schedules.cancel('mail', key);
+      await until('the end of the backlog', async () => (await member.schedules.jobKinds()).length === 0);
+      t.is(intact.size, how === 'run' ? keys.length : 0);
+      await untilProblem(member, 'diskNearlyFull', false);
+      await member.schedules.plan('mail', 'after', { data });
+    });
 
   test(`H131 ${entrance}: locks cannot use up the reserve, and a member goes on once other files have made way`, async (t) => {
     const mount = smallDisk(t, '64m');

@@ -1,9 +1,8 @@
-import type { ClusterLink, ClusterMap, SignalOptions } from '@paxakos/coordination';
+import type { ClusterLink, ClusterMap } from '@paxakos/coordination';
 import type { Lock } from '@paxakos/coordination/internal';
 import {
   type EnclosingRun,
-  type JobPlan,
-  type RunCalls,
+  type JobWriter,
   refusalOfDate,
   UnrecoverableError,
 } from '@paxakos/coordination/internal/jobs';
@@ -18,15 +17,23 @@ import type { Semaphore } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
 import type { HandlerTimeSlicer } from './handler-time-slicer.ts';
-import { claimedJob, endedJob, holding, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
-import { type Closing, closeIn, unlessChanged } from './run-hold.ts';
+import {
+  claimedJob,
+  endedJob,
+  headIn,
+  holding,
+  isSuspect,
+  type JobHead,
+  type OfferedJob,
+  rewritten,
+} from './job-record.ts';
 import type { RunHold } from './shared-lock.ts';
 
 /** The parts of a member or a client that its jobs use. */
 export interface JobParts extends LoopParts {
   readonly link: ClusterLink;
   readonly jobs: ClusterMap;
-  readonly runs: RunCalls;
+  readonly writer: JobWriter;
   readonly slicer: HandlerTimeSlicer;
   /**
    * Jobs that may crash their workers (`isSuspect`) run one at a time, so that the job that really crashes does not use up
@@ -59,13 +66,14 @@ export interface AttemptOwner {
 
 /** Jobs that may have crashed a worker run one at a time. After this many milliseconds, the next one may start anyway, because the first may hang. */
 const aloneMsMax = 30_000;
+const decoder = new TextDecoder();
 /** A run without `timeoutMs` causes a warning after this many milliseconds. */
 const warnAfterMs = 300_000;
 
 /** The run of a job, as `plan` and `cancel` see it when that job's own handler calls them for its own key. */
 export interface OwnRun extends EnclosingRun {
   /** Enqueues the run's own key again, unless the job was cancelled. */
-  replan(plan: JobPlan, options: SignalOptions): Promise<void>;
+  replan(value: Uint8Array, signal: AbortSignal | undefined): Promise<void>;
 }
 
 /**
@@ -82,9 +90,9 @@ export class JobAttempt {
   call: JobCall | undefined;
   readonly #parts: JobParts;
   readonly #owner: AttemptOwner;
-  readonly #offer: StoredJob;
+  readonly #offer: OfferedJob;
   readonly #id: string;
-  readonly #record: JobRecord;
+  readonly #head: JobHead;
   readonly #plan: number;
   #own: OwnRun | undefined;
   /** Resolves when the handler really ends. It is set if the handler has outlived `graceMs` after a stop, and `handle` must still wait for it. */
@@ -95,13 +103,13 @@ export class JobAttempt {
   /** Aborts the wait of a job that may have crashed a worker, and so has to wait until no other such job runs. */
   #waiting: AbortController | undefined;
 
-  constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
+  constructor(parts: JobParts, owner: AttemptOwner, offer: OfferedJob) {
     this.#parts = parts;
     this.#owner = owner;
     this.#offer = offer;
     this.#id = `${owner.handling.name}\n${offer.key}`;
-    this.#record = recordIn(offer);
-    this.#plan = this.#record.plan ?? offer.version;
+    this.#head = headIn(offer);
+    this.#plan = this.#head.plan ?? offer.version;
     this.seen = this.#plan;
   }
 
@@ -120,7 +128,7 @@ export class JobAttempt {
   }
 
   async run(): Promise<void> {
-    await (isSuspect(this.#record) ? this.#attemptAlone() : this.#attempt());
+    await (isSuspect(this.#head) ? this.#attemptAlone() : this.#attempt());
     if (this.#lateEnd !== undefined) await this.#lateEnd;
   }
 
@@ -156,13 +164,13 @@ export class JobAttempt {
     // Avoid a needless `await`, so that this claim shares a log entry with the other writes of this turn of the event loop.
     const hold = taking instanceof Promise ? await taking : taking;
     if (hold === undefined) return;
-    const { run } = this.#record;
+    const { run } = this.#head;
     try {
-      // A worker records the result of a run before it releases the lock. So if the record of an offered job still lists a run, that run was
+      // A worker records the result of a run before it releases the lock. So if the head of an offered job still lists a run, that run was
       // interrupted: record that, instead of claiming the job.
       await (run === undefined
         ? this.#claim(hold)
-        : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
+        : this.#fail(hold, this.#head, this.#offer.version, run, unreported, false));
     } finally {
       if (!this.#keepsHold) await hold.release();
     }
@@ -173,44 +181,39 @@ export class JobAttempt {
     const owner = this.#owner;
     const { reached: startedAt } = clusterClock.estimate();
     const overdueAt = startedAt + (overdueMsOf(owner.handling) ?? warnAfterMs);
-    const recordOf = (token: number): ReturnType<typeof claimedJob> =>
-      claimedJob(this.#record, this.#plan, { startedAt, node, overdueAt, token }, owner.handling.replaced);
-    const begun = await hold.begin(recordOf, this.#offer.version);
+    const head = claimedJob(this.#head, this.#plan, { startedAt, node, overdueAt, token: -1 }, owner.handling.replaced);
+    const begun = await hold.begin(this.#offer, head);
     if (begun === undefined) return;
-    await this.#parts.slicer.take(() => this.#execute(hold, recordOf(begun.token), begun.version));
+    const run = Object.assign(head.run, { token: begun.token });
+    await this.#parts.slicer.take(() => this.#execute(hold, head, run, begun.version));
   }
 
-  async #execute(hold: RunHold, record: ReturnType<typeof claimedJob>, version: number): Promise<void> {
+  async #execute(hold: RunHold, head: JobHead, run: ClaimedRun, version: number): Promise<void> {
     const owner = this.#owner;
-    const { token } = record.run;
+    const { token } = run;
     if (this.#isReplaced) return;
     // A stop or the loss of the lock came before the call of the handler. Undo the claim, so that it does not count as an attempt.
     if (!hold.lock.isHeld || owner.ending.aborted)
-      return owner.persist(() => hold.close({ version, record: holding(this.#record) }));
+      return owner.persist(() => hold.close(rewritten(this.#offer, holding(this.#head), version)));
     const known = { version, plans: 0 };
     const own: OwnRun = {
       id: this.#id,
       token,
       state: 'planned',
-      replan: (plan, options) => this.#replan(own, known, plan, options),
+      replan: (value, signal) => this.#replan(own, known, value, signal),
     };
     this.#own = own;
-    const call = this.#start(record.run, hold.lock, own);
+    const call = this.#start(run, hold.lock, own);
     this.call = call;
     const end = await call.outcome;
     this.call = undefined;
-    if (own.hasReplanned && own.state === 'planned' && record.group !== undefined)
-      void this.#warnIfOvertaken(record.group);
+    if (own.hasReplanned && own.state === 'planned' && head.group !== undefined) void this.#warnIfOvertaken(head.group);
     this.#parts.countRun(owner.handling.name, end.outcome);
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
     const { isAwaited, keepsLock } = call;
     this.#keepsHold = keepsLock;
-    // Unlike `hold`, this writes only the job's record. The run stays in the log, and keeps its key and its group from other workers.
-    const recordOnly = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
-    // Decode `data` again, because the next attempt must not see what the handler has changed in it.
-    const unchanged = { ...record, data: recordIn(this.#offer).data };
-    await owner.persist(() => this.#fail(keepsLock ? recordOnly : hold, unchanged, version, record.run, end));
+    await owner.persist(() => this.#fail(hold, head, version, run, end, keepsLock));
     const lateEnd = call.end.then(() => (keepsLock ? hold.release() : undefined));
     if (isAwaited) this.#lateEnd = lateEnd;
   }
@@ -222,20 +225,18 @@ export class JobAttempt {
   async #replan(
     own: OwnRun,
     known: { version: number; plans: number },
-    plan: JobPlan,
-    options: SignalOptions,
+    value: Uint8Array,
+    signal: AbortSignal | undefined,
   ): Promise<void> {
-    const { jobs } = this.#parts;
+    const { jobs, writer } = this.#parts;
     const number = ++known.plans;
     own.hasReplanned = true;
     // If the handler calls `plan` several times, the last call wins.
     for (let version: number | undefined = known.version; version !== undefined && number === known.plans;) {
       if (own.state === 'cancelled') return;
-      const set: { readonly version: number } | undefined = await unlessChanged(
-        jobs.set(this.#id, plan, { if: version, ...options }),
-      );
-      if (set !== undefined) known.version = set.version;
-      version = set === undefined ? (await jobs.get(this.#id, options))?.version : undefined;
+      const written: number | undefined = await writer.change(this.#id, { version, value }, signal);
+      known.version = written ?? known.version;
+      version = written === undefined ? (await jobs.get(this.#id, signal && { signal }))?.version : undefined;
     }
   }
 
@@ -256,8 +257,8 @@ export class JobAttempt {
 
   #start(run: ClaimedRun, lock: Lock, own: OwnRun): JobCall {
     const { ending, handling } = this.#owner;
-    const { key } = this.#offer;
-    const { data, group } = this.#record;
+    const { key, value } = this.#offer;
+    const { group } = this.#head;
     const { slicer } = this.#parts;
     const job: ScheduledJob = (given) => {
       const { name: kind, scheduledAt, attempt, token, check, signal } = given;
@@ -265,6 +266,7 @@ export class JobAttempt {
       // `plan` has refused such a date, unless a handler of the application's state has called it.
       const refusal = refusalOfDate('plan.at', run.scheduledAt, run.startedAt);
       if (refusal !== undefined) throw new UnrecoverableError(refusal.message);
+      const { data } = JSON.parse(decoder.decode(value));
       const call = (data: unknown): unknown =>
         handling.handler({
           kind,
@@ -280,7 +282,7 @@ export class JobAttempt {
       // After the asynchronous validation, ask the slicer again, because other handlers may have used up the time slice meanwhile.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
-    const task = Object.assign({ key, job, run: own, trace: this.#record.trace }, handling);
+    const task = Object.assign({ key, job, run: own, trace: this.#head.trace }, handling);
     return new JobCall(this.#parts, task, run, lock, ending);
   }
 
@@ -290,20 +292,22 @@ export class JobAttempt {
     if (this.#own?.state === 'planned') this.#own.state = 'over';
     if (await hold.close({ version })) return;
     const item = await this.#parts.jobs.get(this.#id);
-    if (item !== undefined && (item.value as JobRecord | null)?.plan === this.#plan)
+    if (item !== undefined && (item.value as JobHead | null)?.plan === this.#plan)
       await this.#succeed(hold, item.version);
   }
 
   async #fail(
-    hold: Pick<RunHold, 'close'>,
-    record: JobRecord,
+    hold: RunHold,
+    head: JobHead,
     version: number,
     run: ClaimedRun,
     end: RunEnd,
+    keepsRun: boolean,
   ): Promise<void> {
     const { handling, isNearLimit } = this.#owner;
-    const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
-    if (!(await hold.close({ version, record: ended }))) return;
+    const ended = endedJob(head, run, handling, isNearLimit ? briefEnd(end) : end);
+    const change = rewritten(this.#offer, ended, version);
+    if (!(await (keepsRun ? hold.write(change) : hold.close(change)))) return;
     // Count the interrupted run in the metrics here, because its own worker has died before it could do so.
     if (end === unreported) this.#parts.countRun(handling.name, end.outcome);
     if (ended.error !== undefined)

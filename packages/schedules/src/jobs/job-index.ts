@@ -1,5 +1,12 @@
 import type { MemberContext, QueryWait } from '@paxakos/coordination';
-import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/internal/jobs';
+import {
+  headTextOf,
+  jobsMap,
+  type MapContent,
+  mapsIn,
+  parseHead,
+  SortedKeys,
+} from '@paxakos/coordination/internal/jobs';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';
@@ -7,10 +14,11 @@ import type { CorrectedClock } from '../reports/corrected-clock.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobDispatcher } from './job-dispatcher.ts';
+import { aheadMsMax } from './job-group.ts';
 import { JobQueue } from './job-queue.ts';
-import { recordIn } from './job-record.ts';
+import { checkedHead } from './job-record.ts';
 import { JobView } from './job-view.ts';
-import { aheadMsMax, type QueuedJob } from './queued-job.ts';
+import { type QueuedJob, queuedJob } from './queued-job.ts';
 
 /**
  * While the index loads the stored jobs, it yields to the event loop after this many bytes. Each job counts as
@@ -25,13 +33,25 @@ const noticeMs = 5_000;
 /** A member remembers up to twice this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
 const deletedMax = 4_096;
 
+/** A change of a job, with the JSON of its head before and after the change. */
+interface Update {
+  readonly id: string;
+  readonly version: number;
+  readonly head: string | undefined;
+  readonly formerVersion?: number | undefined;
+  readonly formerHead?: string | undefined;
+}
+
+const jobOf = (id: string, version: number | undefined, head: string | undefined): QueuedJob | undefined =>
+  version === undefined || head === undefined ? undefined : queuedJob(id, version, checkedHead(parseHead(head)));
+
 /** Returns true if the state has nothing to report about jobs. A kind without jobs can be paused, and a run can go on after its job was cancelled. */
 const isUnused = (maps: MapContent): boolean =>
-  maps.sizeOf(jobsMap) + (maps.kinds?.paused.size ?? 0) + (maps.runs?.freeze().length ?? 0) === 0;
+  maps.sizeOf(jobsMap) + (maps.jobs.kinds?.paused.size ?? 0) + (maps.jobs.runs?.freeze().length ?? 0) === 0;
 
 /**
- * A member's in-memory index of the stored jobs, sorted by kind and due time, so that no worker has to read the backlog. It decides nothing,
- * because the log checks each claim. Unlike a watch, it never lags behind the state that a query reads: `viewOf` first processes all pending
+ * A member's in-memory index of the stored jobs, sorted by kind and due time, so that no worker has to read the backlog. It reads only
+ * their heads, and keeps about 100 bytes for each. It decides nothing, because the log checks each claim. Unlike a watch, it never lags behind the state that a query reads: `viewOf` first processes all pending
  * changes. The index is built on first use, so it costs nothing in a cluster without jobs.
  */
 export class JobIndex {
@@ -51,7 +71,7 @@ export class JobIndex {
   readonly #deleted = new Map<string, number>();
   #maps: MapContent | undefined;
   /** The changes that are not in `#queues` yet. */
-  readonly #pending: StoredKey[] = [];
+  readonly #pending: Update[] = [];
   /** Set while the index loads the stored jobs. `after` is the last key that it has loaded. */
   #load: { after: string } | undefined;
   /** The error of the member's wall clock with which the index was built. */
@@ -162,12 +182,21 @@ export class JobIndex {
   }
 
   #follow(maps: MapContent): void {
-    if (this.#maps !== undefined) this.#maps.onJobChange = undefined;
+    if (this.#maps !== undefined) this.#maps.jobs.onUpdate = undefined;
     this.#maps = maps;
     const { clock, host } = this.#context;
     this.#pending.length = 0;
-    maps.onJobChange = (change) => {
-      if (this.#pending.push(change) > 1) return;
+    maps.jobs.onUpdate = ({ key: id, version, value, former }) => {
+      // The load will find this job as it is then.
+      if (this.#load !== undefined && id > this.#load.after) return;
+      const update = {
+        id,
+        version,
+        head: value && headTextOf(value),
+        formerVersion: former?.version,
+        formerHead: former && headTextOf(former.value),
+      };
+      if (this.#pending.push(update) > 1) return;
       // If a worker has a long poll open, update the index at once. Otherwise, let the reply to the committed entry go out first, so that the
       // process that sent the entry can work while the index is updated.
       void (this.#waits.size > 0 ? Promise.resolve() : pause(clock, 0, host.signal)).then(() => this.#catchUp());
@@ -178,7 +207,7 @@ export class JobIndex {
   #catchUp(): void {
     if (this.#pending.length === 0) return;
     const now = this.#now;
-    for (const change of this.#pending.splice(0)) this.#note(change, now);
+    for (const update of this.#pending.splice(0)) this.#note(update, now);
     const wasNearLimit = this.#wasNearLimit;
     this.#wasNearLimit = this.#isNearLimit;
     // The quota for jobs has become nearly full. Wake the workers of all kinds, because their running jobs must now store shortened errors too.
@@ -205,10 +234,10 @@ export class JobIndex {
   #loadSlice(maps: MapContent, load: { after: string }): boolean {
     const now = this.#now;
     let bytes = 0;
-    for (const item of maps.range({ map: jobsMap, prefix: '', after: load.after, limit: Number.POSITIVE_INFINITY })) {
-      this.#note(item, now);
-      load.after = item.key;
-      bytes += jobBytes + (item.value?.length ?? 0);
+    for (const { key: id, version, value } of maps.jobs.after(load.after)) {
+      this.#note({ id, version, head: headTextOf(value) }, now);
+      load.after = id;
+      bytes += jobBytes + value.length;
       if (bytes >= sliceBytes) return true;
     }
     return false;
@@ -219,26 +248,26 @@ export class JobIndex {
   }
 
   /** Updates the index for one changed key. */
-  #note(change: StoredKey, now: number): void {
-    const end = change.key.indexOf('\n');
+  #note({ id, version, head, formerVersion, formerHead }: Update, now: number): void {
+    const end = id.indexOf('\n');
     if (end < 0) return;
-    const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
-    const queue = this.#queues.get(kind) ?? this.#open(kind);
-    const before = queue.byKey.get(key);
+    const kind = id.slice(0, end);
+    const key = id.slice(end + 1);
+    const queue = this.#queues.get(kind) ?? this.#open(kind, now);
+    const before = queue.claimed.get(id) ?? jobOf(id, formerVersion, formerHead);
+    const after = jobOf(id, version, head);
     // Restart the time after which the kind is reported as overdue if a running job has changed, or if the kind was paused or resumed (signalled by
     // the empty key). Jobs that became late during a run or a pause do not mean that a worker is missing.
     if (before?.token !== undefined || key === '') queue.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
-    const moment = { version: change.version, now };
-    const after = queue.set(key, change.value && recordIn(change), moment);
-    if (queue.byKey.size === 0 && this.#queues.delete(kind)) this.#kinds.delete(kind);
-    if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
-      this.#noteDeleted(change.key, before as QueuedJob);
+    queue.update(before, after, { version, now });
+    if (queue.size === 0 && this.#queues.delete(kind)) this.#kinds.delete(kind);
+    if (after === undefined && (before?.token ?? before?.by) !== undefined) this.#noteDeleted(before as QueuedJob);
     this.#longErrorBytes += (after?.longErrorBytes ?? 0) - (before?.longErrorBytes ?? 0);
     this.#problems.note(kind, queue, before, after);
     this.#dispatchers.get(kind)?.onChange(key);
   }
 
-  #noteDeleted(id: string, { plan }: QueuedJob): void {
+  #noteDeleted({ id, plan }: QueuedJob): void {
     this.#deleted.delete(id);
     this.#deleted.set(id, plan);
     if (this.#deleted.size < 2 * deletedMax) return;
@@ -246,8 +275,8 @@ export class JobIndex {
     for (const oldest of [...this.#deleted.keys()].slice(0, deletedMax)) this.#deleted.delete(oldest);
   }
 
-  #open(kind: string): JobQueue {
-    const queue = new JobQueue(this.#context.clock.now() + noticeMs);
+  #open(kind: string, now: number): JobQueue {
+    const queue = new JobQueue(this.#context.clock.now() + noticeMs, now);
     this.#queues.set(kind, queue);
     this.#kinds.add(kind);
     return queue;

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import type { StoredJob } from './job-record.ts';
+import type { OfferedJob } from './job-record.ts';
 import { offerMs } from './job-view.ts';
 
 /** A worker prefetches jobs after this many runs in a row have each taken less than `shortMs`. */
@@ -12,7 +12,7 @@ const shortMs = 10;
  */
 export class PrefetchBuffer {
   readonly #clock: Clock;
-  #offers: { readonly job: StoredJob; readonly until: number }[] = [];
+  #offers: { readonly job: OfferedJob; readonly until: number }[] = [];
   #streak = 0;
   #endedAt = 0;
 
@@ -39,12 +39,12 @@ export class PrefetchBuffer {
     this.#streak = durationMs < shortMs ? this.#streak + 1 : 0;
   }
 
-  add(jobs: readonly StoredJob[]): void {
+  add(jobs: readonly OfferedJob[]): void {
     const until = this.#clock.now() + offerMs;
     for (const job of jobs) this.#offers.push({ job, until });
   }
 
-  take(count: number): readonly StoredJob[] {
+  take(count: number): readonly OfferedJob[] {
     return this.size === 0 ? [] : this.#offers.splice(0, count).map(({ job }) => job);
   }
 }

@@ -1,20 +1,20 @@
-import type { ClusterMap, ClusterTime, SignalOptions } from '@paxakos/coordination';
+import type { ClusterTime } from '@paxakos/coordination';
+import type { JobWriter } from '@paxakos/coordination/internal/jobs';
 import { abortable } from '@paxakos/core/internal';
-import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
-import { positionOf } from './queued-job.ts';
-import { unlessChanged } from './run-hold.ts';
+import { enqueuedAt } from './job-group.ts';
+import { dueAtOf, headIn, type JobHead, rewritten, type StoredJob } from './job-record.ts';
 
-/** Returns a new record that makes a waiting job due at `now`, or `undefined` if the job needs no change. */
-function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
-  const record = recordIn(job);
-  if ((dueAtOf(record) ?? now) <= now) return undefined;
+/** Returns a new head that makes a waiting job due at `now`, or `undefined` if the job needs no change. */
+function dueHead(job: StoredJob, now: number): JobHead | undefined {
+  const head = headIn(job);
+  if ((dueAtOf(head) ?? now) <= now) return undefined;
   // The job waits for a retry, so only end its backoff. A job that has started keeps its position in its group, although the write gives it a new
   // version. Keep `at`, which its handler sees as `scheduledAt`.
-  if (record.last !== undefined) return { ...record, notBefore: now };
+  if ((head.last ?? head.notBefore) !== undefined) return { ...head, notBefore: now };
   // The job was due when it was enqueued, and its date is in the future only because the enqueueing process had a fast clock. Leave it alone: it is
   // already queued in its group, and a write would move it to the end.
-  if (positionOf(job.version, record, now)?.part === 'queue') return undefined;
-  return { ...record, at: undefined, ...(record.group !== undefined && { plannedAt: now }) };
+  if (head.group !== undefined && !head.holdsGroup && (head.at ?? 0) <= enqueuedAt(head, now)) return undefined;
+  return { ...head, at: undefined, ...(head.group !== undefined && { plannedAt: now }) };
 }
 
 /**
@@ -23,20 +23,20 @@ function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
  * although they read concurrently.
  */
 export class RunNowWriter {
-  readonly #jobs: ClusterMap;
+  readonly #writer: JobWriter;
   /** Resolves once each earlier call of `write` has sent its write to the cluster, or has found that it needs none. */
   #sent: Promise<unknown> = Promise.resolve();
 
-  constructor(jobs: ClusterMap) {
-    this.#jobs = jobs;
+  constructor(writer: JobWriter) {
+    this.#writer = writer;
   }
 
   /** Makes the job `id` due now. `reading` resolves to the stored job and the cluster time. Resolves to true if this call has changed the job. */
-  async write(id: string, reading: Promise<[StoredJob | null, ClusterTime]>, options: SignalOptions): Promise<boolean> {
-    const sending = abortable(Promise.all([reading, this.#sent]), options.signal).then(([[job, time]]) => {
-      const record = job?.state === 'waiting' ? dueRecord(job, time.reached) : undefined;
+  async write(id: string, reading: Promise<[StoredJob | null, ClusterTime]>, signal?: AbortSignal): Promise<boolean> {
+    const sending = abortable(Promise.all([reading, this.#sent]), signal).then(([[job, time]]) => {
+      const head = job?.state === 'waiting' ? dueHead(job, time.reached) : undefined;
       // Wrap the promise in an object, so that the next call does not wait for the commit.
-      return { commit: job && record && unlessChanged(this.#jobs.set(id, record, { ...options, if: job.version })) };
+      return { commit: job && head && this.#writer.change(id, rewritten(job, head), signal) };
     });
     this.#sent = Promise.allSettled([this.#sent, sending]).then(() => {});
     return Boolean(await (await sending).commit);

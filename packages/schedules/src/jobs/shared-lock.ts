@@ -1,30 +1,18 @@
-import type { ClusterMap } from '@paxakos/coordination';
 import type { Lock } from '@paxakos/coordination/internal';
-import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/internal/jobs';
+import type { JobChange, JobWriter } from '@paxakos/coordination/internal/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { JobRecord } from './job-record.ts';
-import { type Begun, type Closing, closeIn } from './run-hold.ts';
+import { type JobHead, type OfferedJob, withHead } from './job-record.ts';
 
 /** A lock without runs is released after this many milliseconds, so that an idle process writes nothing. */
 const idleMs = 1_000;
-const [encoder, placeholder] = [new TextEncoder(), '"token":-1'];
-
-/**
- * Returns the JSON of a claimed job in two parts, before and after the run's token. The token is known only when the claim is applied, and is
- * inserted then. The job's data may contain the placeholder too, but `run` comes after the data, so the last match is the right one.
- */
-function around(recordOf: (token: number) => JobRecord): { readonly head: Uint8Array; readonly tail: Uint8Array } {
-  const text = recipeTextOf(recordOf(-1));
-  const end = text.lastIndexOf(placeholder) + placeholder.length;
-  return { head: encoder.encode(text.slice(0, end - 2)), tail: encoder.encode(text.slice(end)) };
-}
+const encoder = new TextEncoder();
+const placeholder = '"token":-1';
 
 /** The dependencies of a `SharedLock`. */
 export interface SharingParts {
   readonly clock: Clock;
-  readonly jobs: ClusterMap;
-  readonly runs: RunCalls;
+  readonly writer: JobWriter;
   /** Resolves just before the next claims are sent, so that the result of a run shares their log entry. */
   nextBatch(this: void): Promise<void>;
   /** Retries a write until an outage is over. */
@@ -94,19 +82,25 @@ export class RunHold {
     this.#key = key;
   }
 
-  /** Claims the job, and stores `recordOf(token)`. Resolves to `undefined` if the job no longer has `version`, or if another run has claimed it. */
-  async begin(recordOf: (token: number) => JobRecord, version: number): Promise<Begun | undefined> {
+  /**
+   * Claims the job, and gives it `head`, whose run has the token -1. The state inserts the real token, which is known only then. Resolves to
+   * `undefined` if the job has changed since the offer, or if another run has claimed it.
+   */
+  async begin(offer: OfferedJob, head: JobHead): ReturnType<JobWriter['start']> {
     const { name: lock, token: holder } = this.lock;
-    const { head, tail } = around(recordOf);
+    const text = JSON.stringify(head);
+    const end = text.lastIndexOf(placeholder) + placeholder.length;
+    const { value: tail, keepsBody } = withHead(offer, encoder.encode(`${text.slice(end, -1)}\n`));
     try {
-      const begun = await this.#shared.parts.runs.start({
+      const begun = await this.#shared.parts.writer.start({
         kind: 'start',
         key: this.#key,
         lock,
         holder,
-        version,
-        head,
+        version: offer.version,
+        head: encoder.encode(text.slice(0, end - 2)),
         tail,
+        keepsBody,
       });
       this.#token = begun?.token;
       return begun;
@@ -120,18 +114,21 @@ export class RunHold {
     }
   }
 
-  /** Records the result of the run. Resolves to false if the job has changed since `closing.version`, so that nothing was recorded. */
-  async close(closing: Closing): Promise<boolean> {
-    const { jobs, nextBatch } = this.#shared.parts;
-    if (this.#token === undefined) return closeIn(jobs, this.#key, closing);
-    await nextBatch();
-    return this.#end(closing);
+  /** Records the result of the run. Resolves to false if the job has changed since `change.version`, so that nothing was recorded. */
+  async close(change: JobChange): Promise<boolean> {
+    if (this.#token === undefined) return this.write(change);
+    await this.#shared.parts.nextBatch();
+    return this.#end(change);
   }
 
-  async #end(closing?: Closing): Promise<boolean> {
+  /** Like `close`, but the run stays in the log, and keeps its key and its group from other workers. */
+  async write(change: JobChange): Promise<boolean> {
+    return (await this.#shared.parts.writer.change(this.#key, change)) !== undefined;
+  }
+
+  async #end(change?: JobChange): Promise<boolean> {
     const end = { kind: 'end', key: this.#key, holder: this.lock.token, token: this.#token ?? 0 } as const;
-    const value = closing?.record && recipeCodec.encode(closing.record);
-    const isRecorded = await this.#shared.parts.runs.end(end, closing && { version: closing.version, value });
+    const isRecorded = await this.#shared.parts.writer.end(end, change);
     this.#token = undefined;
     return isRecorded;
   }

@@ -50,7 +50,7 @@ export class HangingRuns {
     const now = this.#context.clock.now();
     if (now < this.#scanAt) return false;
     this.#scanAt = now + scanMs;
-    return this.#sightings.size + (maps.runs?.freeze().length ?? 0) > 0;
+    return this.#sightings.size + (maps.jobs.runs?.freeze().length ?? 0) > 0;
   }
 
   scan(view: JobView): void {
@@ -73,7 +73,7 @@ export class HangingRuns {
   #problem(): DecorationProblem | undefined {
     const { host } = this.#context;
     const runs = [...this.#sightings.values()]
-      .filter(({ run, isHanging }) => isHanging && currentMaps(host)?.runs?.tokenOf(run.id) === run.token)
+      .filter(({ run, isHanging }) => isHanging && currentMaps(host)?.jobs.runs?.tokenOf(run.id) === run.token)
       .map(({ run }) => run);
     if (runs.length === 0) return undefined;
     const names = hidesNames(host) ? 'the log of each member has the names' : listOf(runs.map(textOf), '; ');

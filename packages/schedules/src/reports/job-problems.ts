@@ -70,21 +70,21 @@ export class JobProblems {
     if (before === undefined) return;
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
-    if (isReplaced) this.#noteReplaced(kind, before.key);
+    if (isReplaced) this.#noteReplaced(kind, before.id);
     // The job has changed without a run being aborted: it was deleted, or its run recorded a failure or enqueued its
     // key again. Reset the count of aborts.
     else if (
       this.#replaced.size > 0 &&
       (after === undefined || (before.token !== undefined && after.token === undefined))
     )
-      this.#replaced.delete(`${kind}\n${before.key}`);
+      this.#replaced.delete(before.id);
   }
 
-  #noteReplaced(kind: string, key: string): void {
-    const [id, at] = [`${kind}\n${key}`, this.#context.clock.now()];
+  #noteReplaced(kind: string, id: string): void {
+    const at = this.#context.clock.now();
     const last = this.#replaced.get(id);
     const count = last !== undefined && at < last.at + replacedMs ? last.count + 1 : 1;
-    const name = last?.name ?? `the job ${showText(key)} of the kind ${showText(kind)}`;
+    const name = last?.name ?? `the job ${showText(id.slice(kind.length + 1))} of the kind ${showText(kind)}`;
     this.#replaced.delete(id);
     this.#replaced.set(id, { name, count, at });
     if (this.#replaced.size > countedMax) this.#replaced.delete(this.#replaced.keys().next().value as string);
@@ -127,7 +127,7 @@ export class JobProblems {
   }
 
   #pausedProblem(): DecorationProblem | undefined {
-    const kinds = [...(currentMaps(this.#context.host)?.kinds?.paused ?? [])];
+    const kinds = [...(currentMaps(this.#context.host)?.jobs.kinds?.paused ?? [])];
     if (kinds.length === 0) return undefined;
     const names = this.#isRestricted ? '' : ` (${listOf(kinds.map((kind) => showText(kind)))})`;
     const message = `${kinds.length} ${kinds.length === 1 ? 'kind of job is' : 'kinds of jobs are'} paused${names}`;

@@ -61,5 +61,22 @@ test('jobKinds: the job of a dead process is due', async (t) => {
   t.like(await statusOf(cluster), { running: 1, due: 0, oldestDueAt: null });
   cluster.worker('x').kill();
   await cluster.passTo(10);
-  t.like(await statusOf(cluster), { running: 0, due: 1, delayed: 0, oldestDueAt: dateAt(1).toISOString() });
+  t.like(await statusOf(cluster), { running: 0, due: 1, delayed: 0 });
+  t.is(secondOf(await statusOf(cluster)), 1);
 });
+
+for (const group of [undefined, 'ada'])
+  test(`jobKinds: the age of a retried job ${group ? 'with' : 'without'} a group counts from its retry`, async (t) => {
+    const cluster = await start();
+    const { api, clock } = cluster;
+    const stop = new AbortController();
+    void cluster.handle('x', { job: () => Promise.reject(new Error('it is down')), signal: stop.signal });
+    await clock.run(api.plan('mail', 'a', { group }));
+    await cluster.passTo(2);
+    stop.abort();
+    await cluster.passTo(100);
+    t.true(await clock.run(api.retry('mail', 'a')));
+    await cluster.passTo(101);
+    t.like(await statusOf(cluster), { due: 1, isOverdue: false });
+    t.true([99, 100].includes(secondOf(await statusOf(cluster))));
+  });

@@ -256,6 +256,16 @@ for (const skewMs of [8_000, 3_600_000])
     t.true(key === 'a1' && startedAt >= 3 && startedAt < 3.2, `${key} at ${startedAt}`);
   });
 
+test('H121: a job of a group does not start early if a member sorts it before it has corrected its clock', async (t) => {
+  const cluster = await jobCluster('members');
+  void cluster.handle('a');
+  await cluster.clock.pass(500);
+  cluster.skews.set('a', 8_000);
+  await plan(cluster, 'a1', 3);
+  const { startedAt } = await cluster.started(1);
+  t.true(startedAt >= 3 && startedAt < 3.2, `${startedAt}`);
+});
+
 test('jobs lists a group in its order and in pages, and begins anew after a job that is gone', async (t) => {
   const cluster = await jobCluster('clients');
   const keys = range(1, 150).map((at) => `a${(at * 37) % 151}`);

@@ -238,3 +238,18 @@ test("RetryAfterError: jitter and attemptsMax apply without failed: 'retry', to 
   }
   t.notRegex(String(cluster.warnings), /failed: 'retry'/);
 });
+
+for (const how of ['a backoff', 'runNow', 'retry'])
+  test(`a job that is due again after ${how} takes its place by its at`, async (t) => {
+    const cluster = await new JobCluster('clients', 7, ['a']).begin();
+    const { api, clock } = cluster;
+    await clock.run(Promise.all(range(1, 200).map((key) => api.plan('mail', `${key}`))));
+    await clock.run(api.plan('mail', 'urgent', { at: new Date(1) }));
+    const policy = how === 'retry' ? {} : { ...hourly, ...(how === 'a backoff' && { backoffMs: 500 }) };
+    void cluster.handle('x', { ...policy, concurrency: 1, jobMs: 100, job: () => cluster.runs.length === 1 && fail() });
+    await cluster.started(5);
+    if (how !== 'a backoff') t.true(await clock.run(api[how as 'retry']('mail', 'urgent')));
+    await cluster.started(10);
+    t.is(cluster.runs.filter(({ key }) => key === 'urgent').length, 2);
+    t.deepEqual(cluster.runs.findLast(({ key }) => key === 'urgent')?.scheduledAt, new Date(1));
+  });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import { checkedHandling } from '../../src/jobs/handle-arguments.ts';
-import { claimedJob, endedJob, jobStatusOf, recordIn } from '../../src/jobs/job-record.ts';
+import { claimedJob, endedJob, headIn, jobStatusOf } from '../../src/jobs/job-record.ts';
 import { dated } from '../../src/record/date-transitions.ts';
 import { claimed, ended } from '../../src/record/run-transitions.ts';
 import { historyOf } from '../../src/record/schedule-history.ts';
@@ -12,6 +12,7 @@ import { joined } from '../../src/runs/process-line.ts';
 import { checkedSchedule } from '../../src/runs/run-arguments.ts';
 
 const golden = JSON.parse(readFileSync('test/golden/version-1.json', 'utf8'));
+const withoutData = (job: string): string => job.replace(',"data":[1]', '');
 
 test('a record with a running, a waiting and an ended run has the recorded text', (t) => {
   const schedule = checkedSchedule('report', '* * * * * *', () => {}, { overlap: 'allow', interrupted: 'retry' });
@@ -67,16 +68,16 @@ test('a failed job has the recorded text, and the same status as one that has it
 test('a job with a group has the recorded text', (t) => {
   const { groupedJob } = JSON.parse(readFileSync('test/golden/job-2.json', 'utf8'));
   const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };
-  t.is(JSON.stringify(claimedJob({ format: 2, group: 'g', plannedAt: 4, data: [1] }, 7, claim)), groupedJob);
-  t.deepEqual(recordIn({ value: new TextEncoder().encode(groupedJob) }), JSON.parse(groupedJob));
+  t.is(JSON.stringify(claimedJob({ format: 2, group: 'g', plannedAt: 4 }, 7, claim)), withoutData(groupedJob));
+  t.deepEqual({ ...headIn({ value: new TextEncoder().encode(groupedJob) }), data: [1] }, JSON.parse(groupedJob));
 });
 
 test('a job in its second attempt has the recorded text', (t) => {
   const { job } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
   const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };
-  const first = claimedJob({ format: 1, data: [1], by: 1 }, 7, claim);
+  const first = claimedJob({ format: 1, by: 1 }, 7, claim);
   const policy = checkedHandling('mail', () => {}, { failed: 'retry' });
   const failed = endedJob(first, first.run, policy, { outcome: 'failed', durationMs: 3, error: 'Error: x' });
-  t.is(JSON.stringify(claimedJob(failed, 7, claim)), job);
-  t.deepEqual(recordIn({ value: new TextEncoder().encode(job) }), JSON.parse(job));
+  t.is(JSON.stringify(claimedJob(failed, 7, claim)), withoutData(job));
+  t.deepEqual({ ...headIn({ value: new TextEncoder().encode(job) }), data: [1] }, JSON.parse(job));
 });

@@ -82,8 +82,10 @@ export interface Tables {
   readonly maps: {
     readonly version: number;
     readonly lastJobVersion: number;
-    readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
-    readonly runs: { tokenOf(key: string): number | undefined } | undefined;
+    readonly jobs: {
+      readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
+      readonly runs: { tokenOf(key: string): number | undefined } | undefined;
+    };
     readonly format: number;
     readonly room: { readonly usage: MapUsage };
     select(selection: object): readonly { readonly key: string; readonly value: Uint8Array }[];

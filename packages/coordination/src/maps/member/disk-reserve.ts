@@ -59,9 +59,11 @@ function storesValue(call: BatchCall): boolean {
   if (call === 'refused') return false;
   const { operations, step } = call;
   if (step?.kind === 'increment') return true;
-  // The run of a job has to record its result, and usually deletes the job.
+  // The run of a job has to record its result, and usually deletes the job. A new head lets a job run again.
   if (step?.kind === 'start' || step?.kind === 'end') return false;
-  return operations.some(({ map, value }) => value !== undefined && (map === jobsMap || !isLibraryMap(map)));
+  return operations.some(
+    ({ map, value, keepsBody }) => value !== undefined && !keepsBody && (map === jobsMap || !isLibraryMap(map)),
+  );
 }
 
 /** With this code, the writer of a batch sends its calls apart, so that the deletions among them succeed. */

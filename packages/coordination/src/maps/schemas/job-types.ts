@@ -1,5 +1,5 @@
 // The types that the option `jobs` gives to the calls for jobs. `Jobs` is always the type of that option, or `unknown` without it.
-import type { JobPlanner, PlanOptions } from '../../state/jobs/job-plans.ts';
+import type { IfAbsent, PlanOptions, TransactionPlanner } from '../../state/jobs/job-plans.ts';
 import type { InputSchema, ValueSchema } from './value-schema.ts';
 
 /**
@@ -42,6 +42,11 @@ export type PlanArguments<Schema, More = unknown> =
   | [options: PlanOptionsOf<Schema> & More]
   | (undefined extends JobInput<Schema> ? [options?: (PlanOptions<JobInput<Schema>> & More) | undefined] : never);
 
+/** The last argument of a `plan` that returns whether it has stored the job. */
+export type IfAbsentOptions<Schema, More = unknown> =
+  | (PlanOptionsOf<Schema> & IfAbsent & More)
+  | (undefined extends JobInput<Schema> ? PlanOptions<JobInput<Schema>> & IfAbsent & More : never);
+
 /** A kind whose jobs a call reads or changes. A literal must be declared. A `string` is allowed, because `jobKinds` lists the kinds of all processes. */
 export type KnownKind<Jobs, Kind extends string> = string extends Kind
   ? Kind
@@ -49,8 +54,14 @@ export type KnownKind<Jobs, Kind extends string> = string extends Kind
     ? Kind
     : keyof Jobs & string;
 
-/** A `JobPlanner` that knows the declared kinds. Its `plan` also throws `InvalidError` (`PAXAKOS_INVALID`) if the schema refuses `data`. */
+/** A `TransactionPlanner` that knows the declared kinds. Its `plan` also throws `InvalidError` (`PAXAKOS_INVALID`) if the schema refuses `data`. */
 export interface TypedJobPlanner<Jobs> {
+  plan<Kind extends keyof Jobs & string>(
+    this: void,
+    kind: Kind,
+    key: string,
+    options: IfAbsentOptions<Jobs[Kind]>,
+  ): boolean;
   plan<Kind extends keyof Jobs & string>(
     this: void,
     kind: Kind,
@@ -61,4 +72,4 @@ export interface TypedJobPlanner<Jobs> {
 }
 
 /** The second argument of a transaction's function. */
-export type JobPlannerOf<Jobs> = unknown extends Jobs ? JobPlanner : TypedJobPlanner<Jobs>;
+export type JobPlannerOf<Jobs> = unknown extends Jobs ? TransactionPlanner : TypedJobPlanner<Jobs>;

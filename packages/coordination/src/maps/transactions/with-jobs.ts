@@ -1,10 +1,10 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
 import type { MapOperation } from '../../state/entries/map-entry.ts';
-import { type JobPlanner, jobPlanner, type PlanRules } from '../../state/jobs/job-plans.ts';
+import { jobPlanner, type PlanRules, type TransactionPlanner } from '../../state/jobs/job-plans.ts';
 
-/** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. Returns false if it changes nothing. */
-export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => boolean;
+/** Adds a change of a job. With `needs`, it reads the job, and changes it only if it is absent or present. Returns false if it changes nothing. */
+export type WriteJob = (operation: MapOperation, needs?: 'absent' | 'present') => boolean;
 
 /** A transaction's function, as the runner calls it. */
 export type TransactionBody<Result> = (maps: never, write: WriteJob) => Result;
@@ -17,7 +17,7 @@ export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
 
 /** Runs a transaction whose function gets `plan` and `cancel`. Only a process with schedules has `rules`. */
 export function runWithJobs<Result>(
-  fn: (maps: never, jobs: JobPlanner) => Result,
+  fn: (maps: never, jobs: TransactionPlanner) => Result,
   { rules, clock }: { readonly rules: PlanRules | undefined; readonly clock: Clock },
   transact: (body: TransactionBody<Result>) => Promise<Result>,
 ): Promise<Result> {
@@ -29,14 +29,19 @@ export function runWithJobs<Result>(
   let ended: EnclosingRun[] = [];
   const body: TransactionBody<Result> = (maps, write) => {
     ended = [];
-    const change = (operation: MapOperation): void => {
+    const change = (operation: MapOperation, ifAbsent: boolean): boolean => {
       const run = runOf(operation.key);
       // If a handler plans its own job again after the job was cancelled, the plan must have no effect (H120). If the run does not know of the
-      // cancellation yet, `isOwn` below makes the write depend on the job's existence.
-      if (operation.value !== undefined && run?.state === 'cancelled') return;
+      // cancellation yet, the write below depends on the job's existence.
+      if (operation.value !== undefined && run?.state === 'cancelled') return false;
       const isOwn = run?.state === 'planned';
-      if (isOwn && operation.value !== undefined) run.hasReplanned = true;
-      if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
+      if (!isOwn) return write(operation, ifAbsent ? 'absent' : undefined);
+      // The run's job exists, or somebody else has cancelled it.
+      if (ifAbsent && !ended.includes(run)) return false;
+      if (operation.value !== undefined) run.hasReplanned = true;
+      const isWritten = write(operation, ifAbsent ? 'absent' : 'present');
+      if (isWritten && operation.value === undefined) ended.push(run);
+      return isWritten;
     };
     return fn(maps, jobPlanner(change, { clock, rules, tokenOf: (id) => runOf(id)?.token }));
   };

@@ -5,7 +5,7 @@ import {
   isPaxakosError,
   type RoundNum,
 } from '@paxakos/core/contracts';
-import { storesGroupedJob } from '../entries/grouped-job.ts';
+import { storesGroupedJob } from '../entries/job-value.ts';
 import { jobsVersion, kindsVersion, type MapOperation } from '../entries/map-entry.ts';
 import { handlerPlanner } from '../jobs/handler-planner.ts';
 import { failedPlan, type JobPlanner } from '../jobs/job-plans.ts';
@@ -42,6 +42,8 @@ export class HandlerJobs {
   onInvalid: ((error: Error) => void) | undefined;
   readonly #maps: MapTable;
   #operations: MapOperation[] = [];
+  /** The last of `#operations` for each job. */
+  readonly #lastChanges = new Map<string, MapOperation>();
   #isApplying = false;
   /** The node's last `ApplyContext`, and its copy with `plan` and `cancel`. A node passes the same object with each entry, so the copy is reused. */
   #source: ApplyContext<never> | undefined;
@@ -57,7 +59,11 @@ export class HandlerJobs {
    */
   apply(own: OwnState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     if (context !== this.#source) [this.#source, this.#context] = [context, { ...context, ...this.#ofHandler }];
-    if (this.calls.length > 0) [this.calls, this.#operations] = [[], []];
+    if (this.calls.length > 0) {
+      this.calls = [];
+      this.#operations = [];
+      this.#lastChanges.clear();
+    }
     this.#context.round = context.round;
     this.#isApplying = true;
     try {
@@ -80,8 +86,8 @@ export class HandlerJobs {
       throw new InvalidError(name, undefined, 'call it before the handler returns', 'was called after its entry');
     this.calls.push(call);
     try {
-      const planner = handlerPlanner(this.#maps.format, (operation) => this.#operations.push(operation));
-      planner[name](kind, key, options);
+      // The handler must not learn whether a job exists, because the guard against edits replays it without the jobs.
+      handlerPlanner(this.#maps.format, this.#add)[name](kind, key, options);
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       // Store a fixed text and not the error's message, which depends on the release. All members must store the same bytes.
@@ -90,6 +96,14 @@ export class HandlerJobs {
       this.onInvalid?.(error);
     }
   }
+
+  readonly #add = (operation: MapOperation, ifAbsent: boolean): boolean => {
+    const { key } = operation;
+    if (ifAbsent && (this.#lastChanges.get(key) ?? this.#maps.jobs.get(key))?.value !== undefined) return false;
+    this.#operations.push(operation);
+    this.#lastChanges.set(key, operation);
+    return true;
+  };
 
   #commit(round: RoundNum): void {
     const version = this.#operations.some(storesGroupedJob) ? kindsVersion : jobsVersion;

@@ -90,8 +90,10 @@ export const kindsVersion = 9;
 export const datesVersion = 10;
 /** Version 10 also has wider limits: more keys by default, and more data in the job of a handler. */
 export const wideLimitsVersion = 10;
+/** Version 11 adds `keepsBody`, and gives the `plan` of a handler the rules of any other `plan`. */
+export const headsVersion = 11;
 /** The highest version of the format `maps`. */
-export const mapsVersion = 10;
+export const mapsVersion = 11;
 
 export const schedulesMap = 'paxakos/schedules';
 export const jobsMap = 'paxakos/jobs';
@@ -116,6 +118,8 @@ export interface CallCondition extends MapCondition {
  */
 export interface CallOperation extends MapOperation {
   readonly keepTtl?: boolean;
+  /** True if `value` is only the head of a job, which keeps its body (see `job-value.ts`). */
+  readonly keepsBody?: boolean;
 }
 
 /** Adds `by` to the number in a key. Without `ttlMs`, the key's present `ttlMs` applies. */
@@ -176,7 +180,7 @@ export interface RunOwner {
 }
 
 /** Begins a run if the job has `version` and no other run. The job's new value is `head`, then the digits of the run's token, then `tail`. */
-export interface RunStart extends RunOwner {
+export interface RunStart extends RunOwner, Pick<CallOperation, 'keepsBody'> {
   readonly kind: 'start';
   readonly version: number;
   readonly head: Uint8Array;

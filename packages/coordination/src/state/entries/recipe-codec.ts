@@ -28,13 +28,6 @@ export const rawAsObjectCodec: Codec = {
   encode: writingJson((value) => encoder.encode(textOf(value, [], true))),
 };
 
-/** Returns the JSON of a value that `recipeCodec` has decoded, and to which the library may have added fields. Such a value needs no checks. */
-export const recipeTextOf = (value: unknown): string =>
-  hasNegativeZero(value) ? textOf(value, [], false) : JSON.stringify(value);
-
-const hasNegativeZero = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null ? Object.values(value).some(hasNegativeZero) : Object.is(value, -0);
-
 type Path = (string | number)[];
 
 function textOf(value: unknown, path: Path, isRawAnObject: boolean): string {

@@ -5,6 +5,9 @@ import { allocate, recycle, stepBytes } from './page-memory.ts';
 
 const noBytes = new Uint8Array(0);
 
+/** An item whose value is a view of its page, and so is valid only until the map changes. */
+export type ItemView = Pick<MapItem, 'key' | 'version' | 'value'>;
+
 /**
  * The records of neighbouring keys of one map, in one array of bytes. As objects, small keys would need ten times the memory, and a
  * snapshot would have to encode each of them.
@@ -75,6 +78,11 @@ export class KeyPage {
       ? this.#bytes.subarray(end - valueBytes, end)
       : this.#bytes.slice(end - valueBytes, end);
     return lifetime === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs: lifetime.ttlMs };
+  }
+
+  viewAt(position: number, key: string = this.keyAt(position)): ItemView {
+    const { version, valueBytes, end } = this.recordAt(position);
+    return { key, version, value: this.#bytes.subarray(end - valueBytes, end) };
   }
 
   /** Replaces `count` records, starting at `position`, with the bytes of other records. */

@@ -2,7 +2,7 @@ import { bytesOf } from '../entries/change-history.ts';
 import type { KeySpan } from '../entries/key-span.ts';
 import type { MapItem } from '../entries/map-entry.ts';
 import type { KeyLifetimes, KeyScreen } from './key-lifetimes.ts';
-import { KeyPage } from './key-page.ts';
+import { type ItemView, KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
@@ -55,6 +55,11 @@ export class MapItems {
   get(key: string): MapItem | undefined {
     const { page, position } = this.#find(key);
     return page === undefined || this.#isAbsent(page, position) ? undefined : page.itemAt(position, key);
+  }
+
+  viewOf(key: string): ItemView | undefined {
+    const { page, position } = this.#find(key);
+    return page === undefined || position < 0 ? undefined : page.viewAt(position, key);
   }
 
   recordOf(key: string): KeyRecord | undefined {

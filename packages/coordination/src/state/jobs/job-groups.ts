@@ -1,15 +1,3 @@
-import { isGrouped } from '../entries/grouped-job.ts';
-import { recipeCodec } from '../entries/recipe-codec.ts';
-
-/** Returns the id of a job's group, which is its kind, a line break, and its name. */
-export function groupIdOf(key: string, value: Uint8Array | undefined): string | undefined {
-  const { group } = fieldsOf(value);
-  return typeof group === 'string' ? key.slice(0, key.indexOf('\n') + 1) + group : undefined;
-}
-
-const fieldsOf = (value: Uint8Array | undefined): { readonly group?: unknown; readonly holdsGroup?: unknown } =>
-  isGrouped(value) ? Object(recipeCodec.decode(value as Uint8Array)) : {};
-
 export type FrozenHold = readonly [key: string, group: string];
 
 /**
@@ -35,12 +23,13 @@ export class GroupHolds {
     this.#held.add(group);
   }
 
-  /** Call this with each change of a job. It frees the group that the job holds, unless the job's new value has `holdsGroup`. */
-  follow(key: string, value: Uint8Array | undefined): void {
-    const group = this.#groups.get(key);
-    if (group === undefined || fieldsOf(value).holdsGroup === true) return;
+  has(key: string): boolean {
+    return this.#groups.has(key);
+  }
+
+  free(key: string): void {
+    this.#held.delete(this.#groups.get(key) as string);
     this.#groups.delete(key);
-    this.#held.delete(group);
   }
 
   freeze(): readonly FrozenHold[] {

@@ -1,5 +1,4 @@
-import { jobsMap, type KindPause, type MapOperation } from '../entries/map-entry.ts';
-import { recipeCodec } from '../entries/recipe-codec.ts';
+import type { KindPause } from '../entries/map-entry.ts';
 import { type FrozenHold, GroupHolds } from './job-groups.ts';
 
 /** The maximum number of paused kinds. A further pause is refused. */
@@ -27,24 +26,7 @@ export class JobKinds {
     return this.paused.has(name) === isPaused;
   }
 
-  /**
-   * Returns true for a change that would start a run of a paused kind. It inspects the value, because a worker of release 0.5 starts a run with a
-   * plain change.
-   */
-  refuses({ map, key, value }: MapOperation): boolean {
-    if (this.paused.size === 0 || map !== jobsMap || value === undefined) return false;
-    return this.paused.has(key.slice(0, key.indexOf('\n'))) && hasRun(value);
-  }
-
   freeze(): FrozenKinds {
     return { paused: [...this.paused], holds: this.holds.freeze() };
-  }
-}
-
-function hasRun(value: Uint8Array): boolean {
-  try {
-    return Object(recipeCodec.decode(value)).run !== undefined;
-  } catch {
-    return false;
   }
 }

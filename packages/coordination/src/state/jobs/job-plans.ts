@@ -5,6 +5,7 @@ import { type Clock, type Codec, InvalidError } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { valueBytesMax } from '../entries/is-transaction.ts';
+import { emptyBody, encodeHead, joined } from '../entries/job-value.ts';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
 import { recipeCodec } from '../entries/recipe-codec.ts';
 import { refusalOfDate } from './date-doubts.ts';
@@ -25,6 +26,17 @@ export interface PlanOptions<Data = unknown> {
    * for good, holds its group. A job with `at` joins it at that date. The name has 1 to 512 characters.
    */
   readonly group?: string | undefined;
+  /**
+   * Stores the job only if no job of the kind has this key, be it waiting, running or failed. `plan` then returns whether it has stored the job. The
+   * handler of a member module gets no result, and can pass this option only once the cluster writes format 11.
+   * @defaultValue the job replaces the one with the same kind and key
+   */
+  readonly if?: 'absent';
+}
+
+/** The option with which `plan` returns whether it has stored the job. */
+export interface IfAbsent {
+  readonly if: 'absent';
 }
 
 /** Plans jobs as a part of a change. Both calls throw `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
@@ -49,7 +61,21 @@ export interface JobPlanner {
   cancel(this: void, kind: string, key: string): void;
 }
 
-/** The value that `plan` stores. Runs add further fields. */
+/** The `JobPlanner` of a transaction. Unlike the handler of a member module, a transaction learns whether `plan` has stored its job. */
+export interface TransactionPlanner extends JobPlanner {
+  /**
+   * Stores a job unless one has the same kind and key. Returns true if it has stored the job.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction((_, { plan }) => plan('mail', 'order-1', { if: 'absent' })); // true
+   * ```
+   */
+  plan<Data = unknown>(this: void, kind: string, key: string, options: PlanOptions<Data> & IfAbsent): boolean;
+  plan<Data = unknown>(this: void, kind: string, key: string, options?: PlanOptions<Data>): void;
+}
+
+/** The head that `plan` stores. Runs add further fields. */
 export interface JobPlan {
   /** A job with a group has format 2. It must be the first field. */
   readonly format: 1 | 2;
@@ -58,7 +84,6 @@ export interface JobPlan {
   readonly plannedAt?: number | undefined;
   /** In milliseconds since 1970. Without it, the job is due at once. */
   readonly at?: number | undefined;
-  readonly data?: unknown;
   /** The token of the run that has planned its own key again. That run is not aborted. */
   readonly by?: number | undefined;
   /** The span that has planned the job, as a W3C `traceparent`. Only a process with `tracing` sets it. */
@@ -108,36 +133,35 @@ export interface PlanRules {
   trace(): string | undefined;
 }
 
-/** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change of the map of jobs to `write`. */
+/** Adds a change of the map of jobs. With `ifAbsent`, it does so only if the job does not exist. Returns false if it adds nothing. */
+export type ChangeJob = (operation: MapOperation, ifAbsent: boolean) => boolean;
+
+/** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change to `write`. */
 export function jobPlanner(
-  write: (operation: MapOperation) => void,
+  write: ChangeJob,
   origin?: PlanOrigin,
-  bytesMax: number = dataBytesMax,
-  codec: Codec = recipeCodec,
-): JobPlanner {
+  encode: typeof encodePlan = encodePlan,
+): TransactionPlanner {
+  const plan = (kind: string, key: string, options: PlanOptions = {}): boolean | undefined => {
+    const id = jobIdOf('plan', kind, key);
+    const head = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
+    const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
+    const isStored = write({ map: jobsMap, key: id, value: encode(head, data) }, options.if === 'absent');
+    return options.if && isStored;
+  };
   return {
-    plan(kind, key, options = {}) {
-      const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
-      const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
-      write(operationOf(id, withData(plan, data, bytesMax, codec), codec));
-    },
-    cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
+    plan: plan as TransactionPlanner['plan'],
+    cancel: (kind, key) => void write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }, false),
   };
 }
 
 /** Returns the change that stores a job as failed for good, for a caller that must not throw. */
 export function failedPlan(kind: string, key: string, error: string): MapOperation {
-  return operationOf(jobIdOf('plan', kind, key), { format: 1, error: error.slice(0, 200) });
+  const value = recipeCodec.encode({ format: 1, error: error.slice(0, 200) });
+  return { map: jobsMap, key: jobIdOf('plan', kind, key), value };
 }
 
-const operationOf = (key: string, plan: JobPlan, codec = recipeCodec): MapOperation => ({
-  map: jobsMap,
-  key,
-  value: codec.encode(plan),
-});
-
-/** Returns a plan that still lacks its data. Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
+/** Returns the head of a new job. Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
 export function checkedPlan(
   options: PlanOptions,
   by: number | undefined,
@@ -145,7 +169,10 @@ export function checkedPlan(
   clock?: Clock,
   trace?: string,
 ): JobPlan {
-  checkNames('plan', options, ['at', 'data', 'group', ...others]);
+  checkNames('plan', options, ['at', 'data', 'group', 'if', ...others]);
+  // `if: undefined` is refused too. For a map it means `'absent'`, but a caller may well mean no condition.
+  if ('if' in options && options.if !== 'absent')
+    throw new InvalidError('plan.if', options.if, "pass 'absent', or leave the option out");
   const { at: given, group } = options;
   if (group !== undefined) checkedJobName('plan.group', group);
   const at = epochMsOf(given);
@@ -162,22 +189,22 @@ export function checkedPlan(
   // A handler has no clock, and its stored entries must keep their effect. So the worker refuses such a date of a handler's job.
   const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at, now);
   if (refusal !== undefined) throw refusal;
-  // `data` keeps its position among the fields, because all members must store the same bytes for the job of a handler.
-  if (group === undefined) return { format: 1, at, data: undefined, by, trace };
-  return { format: 2, group, plannedAt: now, at, data: undefined, by, trace };
+  // The order of the fields must stay, because all members must store the same bytes for the job of a handler.
+  if (group === undefined) return { format: 1, at, by, trace };
+  return { format: 2, group, plannedAt: now, at, by, trace };
 }
 
-/** Completes the result of `checkedPlan`. Throws an `InvalidError` if the data is no plain JSON, or too large. */
-export function withData(
-  plan: JobPlan,
-  data: unknown,
-  bytesMax: number = dataBytesMax,
-  codec: Codec = recipeCodec,
-): JobPlan {
-  // Encode `data` inside an object, so that an error of the codec names the option `data`.
-  if (data !== undefined && !encodeWithin(codec, { data }, bytesMax + '{"data":}'.length)) {
-    const remedy = `pass up to ${bytesMax / 1024} KiB, or store the data elsewhere and pass a reference`;
-    throw new InvalidError('plan.data', undefined, remedy, 'is too large');
-  }
-  return Object.assign(plan, { data });
+/** Returns the value of a new job. Throws an `InvalidError` if the data is no plain JSON, or too large. */
+export function encodePlan(plan: JobPlan, data: unknown): Uint8Array {
+  if (data === undefined) return joined(encodeHead(plan), emptyBody);
+  // A comma in place of its opening brace makes the JSON of `{ data }` a body.
+  return joined(encodeHead(plan), encodeData(data, dataBytesMax, recipeCodec).fill(0x2c, 0, 1));
+}
+
+/** Encodes `data` inside an object, so that an error of the codec names the option `data`. */
+export function encodeData(data: unknown, bytesMax: number, codec: Codec): Uint8Array {
+  const bytes = encodeWithin(codec, { data }, bytesMax + '{"data":}'.length);
+  if (bytes !== undefined) return bytes;
+  const remedy = `pass up to ${bytesMax / 1024} KiB, or store the data elsewhere and pass a reference`;
+  throw new InvalidError('plan.data', undefined, remedy, 'is too large');
 }

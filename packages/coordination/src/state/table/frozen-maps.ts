@@ -12,7 +12,7 @@ export type VersionGap = readonly [before: number, after: number];
 
 /** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8 | 9 | 10;
+  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8 | 9 | 10 | 11;
   /** The version of the last change. */
   readonly version: number;
   /** From format 4 on, `pages` has the items and their deadlines instead. */
@@ -45,6 +45,6 @@ export const emptyMaps: FrozenMaps = { format: 1, version: 0, items: [], history
 
 /** Throws if a later release has written the table. */
 export function checkFormat({ format }: FrozenMaps): void {
-  if (![1, 2, 3, 4, 5, 6, 8, 9, 10].includes(format))
+  if (![1, 2, 3, 4, 5, 6, 8, 9, 10, 11].includes(format))
     throw new InvalidError('maps.format', format, 'install the release of @paxakos/coordination that wrote it');
 }

@@ -18,10 +18,10 @@ import {
   chainVersion,
   datesVersion,
   type ExpireEntry,
+  headsVersion,
   type Increment,
   jobsMap,
   jobsVersion,
-  type KindPause,
   kindsVersion,
   type LimitsChange,
   limitsVersion,
@@ -33,8 +33,6 @@ import {
   type MapOutcome,
   mapsVersion,
   type PrefixDeletion,
-  type RunEnd,
-  type RunStart,
   runsVersion,
   schedulesMap,
   stepVersion,
@@ -45,44 +43,28 @@ import { ForgottenKeys } from '../items/forgotten-keys.ts';
 import { KeyLifetimes } from '../items/key-lifetimes.ts';
 import type { KeyRecord, Lifetime } from '../items/key-record.ts';
 import { MapItems } from '../items/map-items.ts';
-import { groupIdOf } from '../jobs/job-groups.ts';
-import { JobKinds } from '../jobs/job-kinds.ts';
-import { isJobKind } from '../jobs/job-plans.ts';
-import { JobRuns } from '../jobs/job-runs.ts';
 import { applyChain } from './call-chain.ts';
 import { checkFormat, emptyMaps, type FrozenMaps, type VersionGap } from './frozen-maps.ts';
+import { JobTable } from './job-table.ts';
 import { listedItemsOf, restoreListedItems } from './listed-items.ts';
 import { type Growth, lowestLimits, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
 import { OwnLimits } from './own-limits.ts';
 import { isRangeAsRead } from './range-condition.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
 
-/** Job versions derive from the round. A later round counts as this one, because it would give versions beyond the safe integers. */
-const jobRoundMax = 2 ** 40;
-
 /**
  * The maps of a cluster, as a part of its state. A map exists as long as it contains a key.
  *
  * The table is deterministic and has no clock. Malformed entries have no effect. The table refuses changes that exceed `MapQuotas`. It remembers
  * the last 4,096 changes, up to 4 MiB.
- *
- * Jobs have a separate version counter, and no history (H112). An edited handler may plan different jobs in a replay. If that shifted the versions
- * of other keys, the conditions of committed transactions would fail.
  */
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
   readonly room: MapQuotas;
   readonly ownLimits: OwnLimits;
-  /** Called with each change of a job while an entry is applied, so it must not throw. */
-  onJobChange: ((change: MapChange) => void) | undefined;
+  readonly jobs: JobTable;
   observer: ChangeObserver | undefined;
-  /** Exists from the first entry of format 8 on. */
-  runs: JobRuns | undefined;
-  /** Exists from the first entry of format 9 on. */
-  kinds: JobKinds | undefined;
-  readonly #leases: LeaseTable;
   #version: number;
-  #lastJobVersion: number;
   readonly #maps = new Map<string, MapItems>();
   readonly #history: ChangeHistory;
   /** Exists from the first entry of format 2 on. Until then, the frozen table must equal that of a release that has only format 1. */
@@ -95,21 +77,24 @@ export class MapTable {
    * such a log.
    */
   #hasChains: boolean;
-  /** The same for format 10, whose deletions with a cursor store nothing new either. */
-  #hasDates: boolean;
+  /** The format from 10 on, which the content does not show either. */
+  #lateFormat: 10 | 11 | undefined;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = emptyMaps, leases: LeaseTable = new LeaseTable()) {
     checkFormat(frozen);
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
-    this.#leases = leases;
-    this.runs = frozen.runs && new JobRuns(leases, frozen.runs);
-    this.kinds = frozen.kinds && new JobKinds(frozen.kinds);
+    this.jobs = new JobTable(frozen, leases, {
+      format: () => this.format,
+      version: () => this.#version,
+      items: () => this.#maps.get(jobsMap),
+      store: (key, version, value) => this.#storeJob(key, version, value),
+      transact: (call) => this.#transact(call),
+    });
     this.#version = version;
-    this.#lastJobVersion = frozen.lastJobVersion ?? 0;
     this.#gaps = gaps;
     this.#hasChains = frozen.format === chainVersion;
-    this.#hasDates = frozen.format === datesVersion;
+    if (frozen.format === datesVersion || frozen.format === headsVersion) this.#lateFormat = frozen.format;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, id, isLast) => this.#onDrop(change, id, isLast));
@@ -140,13 +125,13 @@ export class MapTable {
 
   /** An upper bound on the versions of all jobs so far. Jobs have their own version counter. */
   get lastJobVersion(): number {
-    return this.#lastJobVersion;
+    return this.jobs.lastVersion;
   }
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
-    if (this.#hasDates) return datesVersion;
-    if (this.runs !== undefined) return this.kinds === undefined ? runsVersion : kindsVersion;
+    if (this.#lateFormat !== undefined) return this.#lateFormat;
+    if (this.jobs.runs !== undefined) return this.jobs.kinds === undefined ? runsVersion : kindsVersion;
     if (this.room.limits !== undefined) return this.room.hasJobQuota ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
@@ -276,19 +261,20 @@ export class MapTable {
   /** Returns the content of the table as a value that does not change afterwards. */
   freeze(): FrozenMaps {
     const { limits } = this.room;
+    const { runs, kinds } = this.jobs;
     const { items, deadlines } = listedItemsOf(limits === undefined ? this.#maps.values() : []);
     const frozen = { format: this.format, version: this.#version, items, history: this.#history.after(0) };
     if (this.#forgotten === undefined) return markImmutable(frozen);
-    const pagesOf = (map: MapItems): readonly Uint8Array[] => (this.runs ? markBinary(map.freeze()) : map.freeze());
+    const pagesOf = (map: MapItems): readonly Uint8Array[] => (runs ? markBinary(map.freeze()) : map.freeze());
     const pages = limits && Array.from(this.#maps, ([name, map]) => [name, pagesOf(map)] as const);
     const { elapsedMs, epochMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
     const later = {
       ...(this.#queue && { queue: this.#queue.freeze() }),
       ...(limits && pages && { limits, pages }),
-      ...(this.room.hasJobQuota && { lastJobVersion: this.#lastJobVersion }),
-      ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
-      ...(this.kinds && { kinds: this.kinds.freeze() }),
+      ...(this.room.hasJobQuota && { lastJobVersion: this.jobs.lastVersion }),
+      ...(runs && { runs: runs.freeze(), ownLimits: this.ownLimits.freeze() }),
+      ...(kinds && { kinds: kinds.freeze() }),
       ...(epochMs !== undefined && { epochMs }),
       ...(this.room.hasWideKeys && { hasWideKeys: true }),
     };
@@ -304,34 +290,24 @@ export class MapTable {
   changeJobs(operations: readonly MapOperation[], round: number, version: number): void {
     this.#enter(version);
     this.#beginJobsOf(round);
-    for (const operation of operations) this.#changeJob(operation);
+    for (const operation of operations) this.jobs.change(operation);
   }
 
-  /**
-   * Raises the version counter of jobs to a value that depends only on the round and the last restore. So if an edited handler plans an extra job
-   * in a replay, later jobs keep their versions. Otherwise, the entries that ended those jobs would no longer match, and the jobs would run again.
-   */
-  #beginJobsOf(round = 0): void {
-    const floor = (this.#gaps.at(-1)?.[1] ?? 0) + Math.min(round, jobRoundMax) * entryChangesMax;
-    this.#lastJobVersion = Math.max(this.#lastJobVersion, floor);
+  #beginJobsOf(round: number | undefined): void {
+    this.jobs.begin(this.#gaps.at(-1)?.[1] ?? 0, round);
   }
 
   #isJob(map: string): boolean {
     return map === jobsMap && this.room.hasJobQuota;
   }
 
-  #changeJob({ map, key, value }: MapOperation): void {
-    // Consume a version even if nothing changes, so that the version of one job does not depend on whether another job exists.
-    const version = ++this.#lastJobVersion;
-    if (value === undefined && this.#recordOf({ map, key }) === undefined) return;
-    const items = this.#itemsOf(map);
+  #storeJob(key: string, version: number, value: Uint8Array | undefined): void {
+    const items = this.#itemsOf(jobsMap);
     const { size, bytes } = items;
     if (value === undefined) items.delete(key);
     else items.set(key, version, undefined, value);
     this.room.add('jobs', items.size - size, items.bytes - bytes);
-    if (items.size === 0) this.#maps.delete(map);
-    this.kinds?.holds.follow(key, value);
-    this.onJobChange?.(value === undefined ? { map, key, version } : { map, key, version, value });
+    if (items.size === 0) this.#maps.delete(jobsMap);
   }
 
   #enter(version: number): void {
@@ -345,10 +321,10 @@ export class MapTable {
     }
     if (version === chainVersion) this.#hasChains = true;
     if (version >= jobsVersion) this.room.hasJobQuota = true;
-    if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
-    if (version >= kindsVersion) this.kinds ??= new JobKinds();
-    if (version >= wideLimitsVersion && !this.#hasDates) this.room.widen();
-    if (version >= datesVersion) this.#hasDates = true;
+    this.jobs.enter(version);
+    if (version >= wideLimitsVersion && this.#lateFormat === undefined) this.room.widen();
+    if (version === datesVersion) this.#lateFormat ??= version;
+    if (version === headsVersion) this.#lateFormat = version;
   }
 
   #tick(entry: TickEntry): void {
@@ -392,51 +368,12 @@ export class MapTable {
     if (step.kind === 'increment') return this.#increment(step);
     if (step.kind === 'prefix') return this.#deletePrefix(step);
     if (step.kind === 'limits') return this.#setLimits(step);
-    if (step.kind === 'start') return this.#startRun(call, step, this.runs as JobRuns);
-    if (step.kind === 'pause') return this.#pause(step, this.kinds as JobKinds);
-    if (step.kind === 'end') return this.#endRun(call, step);
+    if (step.kind === 'start') return this.jobs.start(call, step);
+    if (step.kind === 'pause') return this.jobs.pause(step);
+    if (step.kind === 'end') return this.jobs.end(call, step);
     return this.#queue !== undefined && isTransaction(call, true)
       ? this.#queue.apply(call, step, rank)
       : { type: 'void' };
-  }
-
-  #startRun(call: MapCall, start: RunStart, runs: JobRuns): CallOutcome {
-    // Consume a token even if the run does not start. An edited handler may plan different jobs in a replay, which must not shift the tokens of
-    // locks (H112).
-    const token = runs.nextToken();
-    const { key, version, head, tail } = start;
-    const digits = bytesOfNumber(token);
-    const value = new Uint8Array(head.length + digits.length + tail.length);
-    value.set(head);
-    value.set(digits, head.length);
-    value.set(tail, head.length + digits.length);
-    const holds = this.kinds?.holds;
-    // Take the group from the new value. If an edited handler has planned the job in a replay, the stored job may have a different group. Refusing
-    // the start for that reason would make a finished job run again.
-    const group = holds && groupIdOf(key, value);
-    const isGroupFree = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
-    if (!runs.admits(start) || version === 0 || !isGroupFree) return { type: 'conflict', condition: 0, version };
-    if (!runs.makeRoom()) return { type: 'full' };
-    const conditions = [...call.conditions, { map: jobsMap, key, version }];
-    const outcome = this.#transact({ conditions, operations: [...call.operations, { map: jobsMap, key, value }] });
-    if (outcome.type !== 'committed') return outcome;
-    runs.start(start, token, group);
-    if (group !== undefined) holds?.take(key, group);
-    return { type: 'committed', version: this.#lastJobVersion, count: token };
-  }
-
-  #pause(pause: KindPause, kinds: JobKinds): CallOutcome {
-    if (!isJobKind(pause.name)) return { type: 'void' };
-    if (!kinds.change(pause)) return { type: 'full' };
-    this.onJobChange?.({ map: jobsMap, key: `${pause.name}\n`, version: this.#lastJobVersion });
-    return { type: 'committed', version: this.#version };
-  }
-
-  #endRun(call: MapCall, end: RunEnd): CallOutcome {
-    const outcome = this.#transact(call);
-    // If the job's result could not be stored, keep the run. Otherwise, the job would look interrupted before its end is recorded.
-    if (outcome.type === 'committed' || outcome.type === 'conflict') this.runs?.end(end);
-    return outcome;
   }
 
   #setLimits(change: LimitsChange): CallOutcome {
@@ -477,11 +414,12 @@ export class MapTable {
   }
 
   /**
-   * Applies a transaction. Only a batch may use `keepTtl` and `range`: older releases ignore both in a `map/transact` entry, so this one must too.
+   * Applies a transaction. Only a batch may use `keepTtl`, `keepsBody` and `range`, because older releases ignore them in a `map/transact` entry.
    */
   #transact(transaction: Omit<MapCall, 'step'>, isBatch = true): MapOutcome & Pick<CallOutcome, 'limited'> {
-    if (!isTransaction(transaction, isBatch)) return { type: 'void' };
-    const { conditions, operations } = transaction;
+    const { conditions } = transaction;
+    const operations = isBatch ? transaction.operations.map(this.jobs.completed) : transaction.operations;
+    if (!isTransaction({ conditions, operations }, isBatch)) return { type: 'void' };
     for (const [condition, each] of conditions.entries()) {
       const isRange = isBatch && each.range !== undefined;
       const version = isRange ? 0 : (this.#recordOf(each)?.version ?? 0);
@@ -489,14 +427,14 @@ export class MapTable {
         return { type: 'conflict', condition, version };
     }
     // Refuse to start a job of a paused kind. A worker always claims a job with a condition, so it treats this conflict as a lost race.
-    if (conditions.length > 0 && operations.some((each) => this.kinds?.refuses(each)))
+    if (conditions.length > 0 && operations.some((each) => this.jobs.refuses(each)))
       return { type: 'conflict', condition: 0, version: conditions[0]?.version ?? 0 };
     const limited = this.ownLimits.firstExcess(operations);
     if (limited !== undefined) return { type: 'full', limited };
     if (!this.fitsQuotas(operations)) return { type: 'full' };
     for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
     const hasOnlyJobs = operations.length > 0 && operations.every(({ map }) => this.#isJob(map));
-    return { type: 'committed', version: hasOnlyJobs ? this.#lastJobVersion : this.#version };
+    return { type: 'committed', version: hasOnlyJobs ? this.jobs.lastVersion : this.#version };
   }
 
   #expire({ keys }: ExpireEntry): number {
@@ -529,7 +467,7 @@ export class MapTable {
   /** Carries out an operation. Deleting a key that does not exist does not count as a change. */
   #change(operation: CallOperation, keepsTtl = false): void {
     const { map, key, value, ttlMs } = operation;
-    if (this.#isJob(map)) return this.#changeJob(operation);
+    if (this.#isJob(map)) return this.jobs.change(operation);
     if (value === undefined && !this.#maps.has(map)) return;
     const items = this.#itemsOf(map);
     const { size } = items;

@@ -84,10 +84,11 @@ class JobGroups implements WorkloadRun<Apis> {
     // The states that lag are compared with the first one that has applied their round.
     if (maps.version <= this.#history.version && maps.lastJobVersion <= this.#lastJobVersion) return;
     this.#lastJobVersion = maps.lastJobVersion;
-    this.#isPaused = maps.kinds?.paused.has(kind) ?? false;
+    this.#isPaused = maps.jobs.kinds?.paused.has(kind) ?? false;
     for (const { value } of this.#history.update(state))
       for (const step of (value as Commit).steps) {
-        if (maps.runs?.tokenOf(`${kind}\n${step.key}`) !== undefined) this.#seen.add('a running job leaves its group');
+        if (maps.jobs.runs?.tokenOf(`${kind}\n${step.key}`) !== undefined)
+          this.#seen.add('a running job leaves its group');
         this.#open.delete(step.key);
         if (step.group !== null) this.#open.set(step.key, step);
       }
@@ -108,7 +109,8 @@ class JobGroups implements WorkloadRun<Apis> {
     if (last?.token === token) return;
     this.#lastRuns.set(group, { key, token });
     assert(token > (last?.token ?? 0), `groups: ${key} has the token ${token} after ${last?.token} in ${group}`);
-    const isBeside = last !== undefined && tablesOf(state).maps.runs?.tokenOf(`${kind}\n${last.key}`) === last.token;
+    const isBeside =
+      last !== undefined && tablesOf(state).maps.jobs.runs?.tokenOf(`${kind}\n${last.key}`) === last.token;
     assert(!isBeside, `groups: ${key} starts beside ${last?.key} in ${group}`);
     const line = [...this.#open.values()].filter((each) => each.group === group);
     // A job with a date may join later than its commit, so it holds the others back only once it has started.

@@ -83,7 +83,7 @@ class Jobs implements WorkloadRun<Apis> {
 
   #checkRuns(state: DecoratedState): void {
     const wasPaused = this.#isPaused;
-    this.#isPaused = tablesOf(state).maps.kinds?.paused.has(jobKind) ?? false;
+    this.#isPaused = tablesOf(state).maps.jobs.kinds?.paused.has(jobKind) ?? false;
     this.#stopped = new Set();
     for (const [key, { run, last: ended }] of recordsIn(state)) {
       const last = this.#claimed.get(key) ?? 0;
