@@ -5,7 +5,7 @@ import type { JobRun, Schedules } from '@paxakos/schedules';
 import '@paxakos/schedules';
 import test from 'ava';
 import { applyWith, type ClusterMaps, defineMember, type HandlerContext, type LogEntry } from '../src/index.ts';
-import { collect, MemberCluster } from './member-cluster.ts';
+import { collect, MemberCluster, type Untyped } from './member-cluster.ts';
 
 type Act = (context: HandlerContext) => void;
 type Entry = LogEntry<'act', { at: number }, number>;
@@ -337,3 +337,16 @@ test('H41: formatVersionMax on one member keeps jobs in format 10, and format 11
   await cluster.clock.pass(1_000);
   t.deepEqual([await cluster.keys(), [...versions]], [['instant'], [10, 11]]);
 });
+
+for (const peer of ['far away', 'down'])
+  test(`H112: a handler plans by the rules of format 11 right after a restart, while a peer is ${peer}`, async (t) => {
+    const cluster = await Planning.of(['a', 'b', 'c']);
+    await cluster.clock.run((Reflect.get(cluster.node('a'), 'maps') as Untyped).config.set('limit', 1));
+    await cluster.clock.pass(1_000);
+    if (peer === 'down') await cluster.stop('c');
+    else cluster.network.setAll({ delayMs: 75 });
+    await cluster.stop('a');
+    await cluster.start('a', cluster.member, options);
+    await cluster.act(planByNewRules);
+    t.deepEqual([await cluster.keys(), await cluster.keys('paxakos/invalid')], [['instant', 'once'], []]);
+  });

@@ -1,12 +1,14 @@
 import { type AnyLogEntry, type AppendOptions, isPaxakosError } from '@paxakos/core/contracts';
 import { type InternalHost, withEffect } from '@paxakos/core/internal';
-import { randomId } from '@paxakos/core/plugin-kit';
+import { pause, randomId } from '@paxakos/core/plugin-kit';
 import { CheckQueue } from '@paxakos/requests';
 import { allowedFormat } from '../maps/member/batch-format.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { currentState } from '../state/combined/coordinated.ts';
 import { encodeBatch } from '../state/entries/map-batch.ts';
 import { mapsVersion } from '../state/entries/map-entry.ts';
+
+const pollMs = 10;
 
 /**
  * Gives the handlers of the application the latest rules of `plan`, such as its limit of data. These rules depend on the format of the maps, and no
@@ -20,7 +22,7 @@ export function raiseFormatForHandlers(host: InternalHost): void {
   const isBehind = (): boolean => {
     if (format === mapsVersion) return false;
     format = currentState(host)?.maps.format;
-    return format !== undefined && format < allowedFormat(host);
+    return format !== undefined && format < (host.awaitsFormats() ? mapsVersion : allowedFormat(host));
   };
   const raiseFor = (options: AppendOptions): Promise<void> | undefined => {
     if (!isBehind()) return undefined;
@@ -42,9 +44,10 @@ export function raiseFormatForHandlers(host: InternalHost): void {
  * time, and could commit under the former rules. After any other failure, the former rules stay until the next call.
  */
 async function raise(host: InternalHost, { retry }: AppendOptions): Promise<void> {
+  while (host.awaitsFormats() && !host.signal.aborted) await pause(host.clock, pollMs, host.signal);
   try {
-    // A member that has just started may learn the formats of its peers only during the first append.
-    for (let format = 0; format < allowedFormat(host);) {
+    // A new member may learn the formats of its peers only during the first append.
+    for (let format: number = currentState(host)?.maps.format ?? 0; format < allowedFormat(host);) {
       format = allowedFormat(host);
       const entry = { id: randomId(host.random), type: 'map/batch', bytes: encodeBatch([], 0, format) };
       const commit = await host.node.append(entry as AnyLogEntry, retry && { retry });

@@ -143,6 +143,8 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
   readonly waitingAppends: { readonly count: number; readonly bytes: number };
   /** Returns true if the cluster may begin to write the formats that this release adds: all members and their standbys read them. */
   allowsNextFormat(this: void): boolean;
+  /** Returns true while a member has not declared its formats to this restarted node, for at most a second. `allowsNextFormat` may be false only for that reason. */
+  awaitsFormats(this: void): boolean;
   /** Checks and normalises a node's address with `Transport.checkedAddress`. Returns the address as it is if the bus uses no addresses. */
   checkedAddress(this: void, node: NodeInfo): string | undefined;
   /**

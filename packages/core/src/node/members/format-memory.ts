@@ -42,6 +42,11 @@ export class FormatMemory {
     }
   }
 
+  /** True while stored versions exist, but do not count yet. */
+  get isSuspended(): boolean {
+    return Number.isFinite(this.#holdsFrom) && this.#parts.clock.now() < this.#holdsFrom;
+  }
+
   versionsOf(member: NodeId): FormatVersions | undefined {
     return this.#parts.clock.now() < this.#holdsFrom ? undefined : this.#members.get(member);
   }
