@@ -137,6 +137,22 @@ for (const [edit, before, after] of [
     t.deepEqual([cluster.runs.length, await cluster.keys('mail', 'c')], [2, []]);
   });
 
+test('H112: a replay in which a plan with if absent meets another job revives no finished job', async (t) => {
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  await cluster.act(({ plan }) => plan('mail', 'first'));
+  await cluster.handle();
+  await cluster.stop('c');
+  await cluster.act(() => {});
+  await cluster.act(({ plan }) => {
+    plan('post', 'once', { if: 'absent' });
+    plan('mail', 'finished');
+  });
+  await cluster.clock.pass(1_000);
+  cluster.acts[1] = ({ plan }) => plan('post', 'once');
+  await cluster.start('c', cluster.member, options);
+  t.deepEqual([cluster.runs.length, await cluster.keys('mail', 'c')], [2, []]);
+});
+
 test('H112: a plan after its handler has returned throws', async (t) => {
   const cluster = await Planning.of(['a']);
   const contexts: HandlerContext[] = [];

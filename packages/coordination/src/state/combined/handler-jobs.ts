@@ -98,8 +98,12 @@ export class HandlerJobs {
   }
 
   readonly #add = (operation: MapOperation, ifAbsent: boolean): boolean => {
-    const { key } = operation;
-    if (ifAbsent && (this.#lastChanges.get(key) ?? this.#maps.jobs.get(key))?.value !== undefined) return false;
+    const { map, key } = operation;
+    if (ifAbsent && (this.#lastChanges.get(key) ?? this.#maps.jobs.get(key))?.value !== undefined) {
+      // Delete a key that no job has. That consumes a version, so the versions of later jobs do not depend on whether this one exists (H112).
+      this.#operations.push({ map, key: '' });
+      return false;
+    }
     this.#operations.push(operation);
     this.#lastChanges.set(key, operation);
     return true;
