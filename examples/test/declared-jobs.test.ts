@@ -80,6 +80,17 @@ for (const [entrance, start] of Object.entries(entrances)) {
     t.deepEqual(await firstData(process, 'remind', { schema: another }), { due: new Date('2030-01-01') });
   });
 
+  test(`${entrance}: names the kind whose schema returns a Date`, async (t) => {
+    const { schedules, maps } = await start(t, { jobs: { remind: z.object({ due: z.coerce.date() }) } });
+    const options = { data: { due: '2030-01-01' } };
+    const refusal = invalid(/data\.due.*no Date.*kind "remind"/);
+    await t.throwsAsync(schedules.plan('remind', '1', options), refusal);
+    await t.throwsAsync(
+      maps.transaction((_, { plan }) => plan('remind', '1', options)),
+      refusal,
+    );
+  });
+
   test(`${entrance}: refuses an invalid option jobs`, async (t) => {
     await t.throwsAsync(start(t, { jobs: ['mail'] }), invalid(/^jobs .*mail: true/));
     await t.throwsAsync(start(t, { jobs: { mail: {} } }), invalid(/^jobs.mail .*Standard Schema/));

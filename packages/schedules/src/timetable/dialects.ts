@@ -47,13 +47,11 @@ export const zoneRemedy =
  */
 export function refusalOf({ expression, timeZone }: Timetable): InvalidError | undefined {
   if (typeof expression === 'number') return refusalOfInterval('run: the interval in ms', expression);
-  if (!/^UTC$|^[+-]|\//i.test(timeZone))
-    return new InvalidError(
-      'run: the time zone',
-      timeZone,
-      zoneRemedy,
-      `${showText(timeZone)} reads as ${zoneIdOf(timeZone)}`,
-    );
+  if (!/^UTC$|^[+-]|\//i.test(timeZone)) {
+    const id = zoneIdOf(timeZone);
+    const problem = id === timeZone ? undefined : `${showText(timeZone)} reads as ${id}`;
+    return new InvalidError('run: the time zone', timeZone, zoneRemedy, problem);
+  }
   const aws = fromAws(expression.split(' '));
   if (aws === undefined) return undefined;
   const problem = `'${expression}' reads as "${new CronTimetable(expression, 'UTC').describe()}". Its first field is the second, but in AWS the minute`;

@@ -1,7 +1,7 @@
 // Planning a job sets one key without reading it, and cancelling deletes that key. So neither call can conflict with a run of the job, and neither
 // needs the cluster's time.
 
-import { type Clock, type Codec, InvalidError } from '@paxakos/core/contracts';
+import { type Clock, type Codec, InvalidError, showText } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { valueBytesMax } from '../entries/is-transaction.ts';
@@ -146,7 +146,7 @@ export function jobPlanner(
     const id = jobIdOf('plan', kind, key);
     const head = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
     const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
-    const isStored = write({ map: jobsMap, key: id, value: encode(head, data) }, options.if === 'absent');
+    const isStored = write({ map: jobsMap, key: id, value: encode(head, data, kind) }, options.if === 'absent');
     return options.if && isStored;
   };
   return {
@@ -195,10 +195,16 @@ export function checkedPlan(
 }
 
 /** Returns the value of a new job. Throws an `InvalidError` if the data is no plain JSON, or too large. */
-export function encodePlan(plan: JobPlan, data: unknown): Uint8Array {
+export function encodePlan(plan: JobPlan, data: unknown, kind: string): Uint8Array {
   if (data === undefined) return joined(encodeHead(plan), emptyBody);
-  // A comma in place of its opening brace makes the JSON of `{ data }` a body.
-  return joined(encodeHead(plan), encodeData(data, dataBytesMax, recipeCodec).fill(0x2c, 0, 1));
+  try {
+    // A comma in place of its opening brace makes the JSON of `{ data }` a body.
+    return joined(encodeHead(plan), encodeData(data, dataBytesMax, recipeCodec).fill(0x2c, 0, 1));
+  } catch (error) {
+    // The data may be the output of the kind's schema, which the caller has never seen.
+    if (error instanceof InvalidError) error.message += ` (in a job of the kind ${showText(kind)})`;
+    throw error;
+  }
 }
 
 /** Encodes `data` inside an object, so that an error of the codec names the option `data`. */
