@@ -214,7 +214,9 @@ export class ClusterMonitor {
       // Tries another member, so that the failure of one member does not look like the loss of the majority.
       if (!hasQuorum && !this.#isOver && !reports.isServing(choice.current?.id ?? '', since)) sender.leaveMember();
       // A member that completes no call can still say why.
-      const hear = (answer: Answer, member: NodeId): void => void (ofMember = problemsIn(answer, member));
+      const hear = (answer: Answer, member: NodeId): void => {
+        ofMember = problemsIn(answer, member);
+      };
       const withdrawStale = hasQuorum || this.#isOver ? undefined : this.#askRound('stale', hear, 'problems');
       await this.#until(isComplete, waitMs / 2, signal);
       withdraw();
