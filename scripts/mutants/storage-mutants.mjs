@@ -89,7 +89,7 @@ export const storageMutants = [
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/member/quota-watch.ts',
-    [['H131 no snapshot frees the log of an idle member', 'host.storeSnapshotIfDue()', 'void 0', 'idle member']],
+    [['H131 no snapshot frees the log of an idle member', '    freeDisk();\n', '', 'idle member']],
     ['paxakos', 'faults/full-disk'],
   ),
   ...mutantsOf(
