@@ -23,7 +23,7 @@ async function createFiles(t: ExecutionContext, heading: string): Promise<string
 
 for (const [heading, parameter] of [
   ['TCP with mutual TLS', 'tlsCa'],
-  ['TCP with a shared key', 'keyFile'],
+  ['A shared key', 'keyFile'],
 ] as const)
   test(`secure-the-bus guide, ${heading}: members and a client connect, and a stranger does not`, async (t) => {
     const text = readFileSync(new URL(`../../../../${guide}`, import.meta.url), 'utf8');
