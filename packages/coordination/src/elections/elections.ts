@@ -276,7 +276,8 @@ function isOutage(error: unknown): boolean {
 }
 
 function jobTrouble(name: string, error: unknown): CommunicatorTrouble {
-  const problem = `the job of the election ${JSON.stringify(name)} has failed at the end of its term (${thrownText(error)})`;
+  const text = isPaxakosError(error) ? `${error.name}: ${error.message}` : thrownText(error);
+  const problem = `the job of the election ${JSON.stringify(name)} has failed at the end of its term (${text})`;
   return {
     type: 'warning',
     reason: `${problem}. This process remains a candidate unless it has withdrawn. Pass the signal of the term to the calls of the job`,
