@@ -12,7 +12,7 @@ function wishes(count: number): Uint8Array {
       if (typeof part === 'string') writeCodeUnits(writer, part);
       else writer.u8(part);
   };
-  const [version, steps, turn, wait, condition, deletion] = [3, 3, 7, 1, 0, 1];
+  const [version, steps, turn, wait, condition, deletion] = [9, 3, 7, 1, 0, 1];
   write(version);
   for (let at = 0; at < count; at += 1)
     write(steps, turn, 0, 0, wait, condition, 0, ...(at === 0 ? ['stock'] : []), 'k', 99, deletion, 0, 'k');
