@@ -1,5 +1,5 @@
 // Goal: the work of a lone call does not creep up. Method: count the steps of the library in three members and a client, and their frames
-// and timers, while no time passes. Each bound on steps is a tenth above the count, because versions of V8 count slightly differently.
+// and timers, while no time passes. Each bound on steps is a little above the count, because versions of V8 count slightly differently.
 import { mock } from 'node:test';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
