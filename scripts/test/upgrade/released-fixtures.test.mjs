@@ -71,6 +71,8 @@ async function compile(t, source, files, target) {
 /** Starts one process for each list of arguments. If there are several, stops them once their output matches. Checks how they end. */
 async function assertRuns(t, script, { prints = '', processes = [{}] }, withFreePorts = String) {
   const cwd = mkdtempSync(join(consumer, 'run-'));
+  // The guide has its reader make this key before the programs with several machines.
+  writeFileSync(join(cwd, 'bus.key'), 'k'.repeat(64));
   const [pattern, texts] = [new RegExp(prints), { stdout: '', stderr: '' }];
   const children = [];
   const ends = processes.map(async ({ program, after, args = [], env, input }) => {
