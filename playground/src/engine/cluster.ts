@@ -9,8 +9,8 @@ import { leaderOf, type Moment, type NodeView } from './view.ts';
 import { Workload } from './workload.ts';
 import { World } from './world.ts';
 
-/** What a flipped bit adds to a counter, or takes away. */
-const flippedBit = 512;
+/** A corruption adds this to a counter. It never subtracts, because a second corruption would then undo the first one. */
+const corruption = 512;
 
 /** The machines of a run, and the effect of each action on them. An action that does not fit the moment has no effect. */
 export class Cluster {
@@ -217,15 +217,15 @@ export class Cluster {
   /** Changes the state in the node's memory, behind the back of the log. */
   #corrupt({ id, node }: Process): void {
     this.world.referee.excuseStates();
-    const flip = node.read(
+    const change = node.read(
       ({ own }) => {
-        own.total ^= flippedBit;
-        this.world.note('action', id, 'has a flipped bit in its counter');
+        own.total += corruption;
+        this.world.note('action', id, `has a wrong counter: ${corruption} more, in its memory only`);
       },
       { consistency: 'stale' },
     );
     // A node without a state has nothing to corrupt.
-    flip.catch(() => {});
+    change.catch(() => {});
   }
 
   #cutBetween(some: readonly NodeId[], others: readonly NodeId[], text: string): void {

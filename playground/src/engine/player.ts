@@ -87,24 +87,26 @@ export class Player {
     });
   }
 
-  /** Pauses, and resolves to the fragment that restores the run and the shown moment. */
+  /** Pauses, and resolves to the fragment that restores the shown moment. */
   async permalink(): Promise<string> {
     this.setPlaying(false);
     await this.#enqueue(() => this.#moveTo(Math.ceil(this.time)));
-    return this.#permalinkAt(this.time);
+    return this.bookmark;
   }
 
   /** The fragment that restores the shown moment, within its tour if there is one. Unlike `permalink`, it needs no time and does not pause. */
   get bookmark(): string {
     const at = Math.floor(this.time);
-    return this.tour === undefined ? this.#permalinkAt(at) : `tour=${this.tour.name}&at=${at}`;
+    if (this.tour !== undefined) return `tour=${this.tour.name}&at=${at}`;
+    const { recording, script, seed } = this.run;
+    return formatPermalink({ seed, script, at, fingerprint: recording.momentAt(at).fingerprint });
   }
 
   setPlaying(isPlaying: boolean): void {
     const { chapter, time, tour } = this;
     if (isPlaying && chapter !== undefined && time >= chapter.to) {
       if (chapter !== tour?.chapters.at(-1)) return this.showChapter(this.chapterIndex + 1);
-      this.leaveTour();
+      void this.leaveTour();
     }
     this.isPlaying = isPlaying;
     this.onChange();
@@ -123,10 +125,11 @@ export class Player {
     this.onChange();
   }
 
-  /** Keeps the run of the tour, for the user to go on with. */
-  leaveTour(): void {
-    if (this.tour !== undefined) [this.tour, this.speed] = [undefined, speedAtFirst];
-    this.onChange();
+  /** Keeps the run of the tour up to the shown time, for the user to go on with. */
+  leaveTour(): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#forkAt(Math.ceil(this.time));
+    });
   }
 
   /** Moves on by the real time since the last frame. Does nothing while another call is at work. */
@@ -158,34 +161,37 @@ export class Player {
   /** Performs an action at the shown time. All that would have happened later is dropped. */
   act(action: Action): Promise<void> {
     return this.#enqueue(async () => {
-      const { end, head, script, seed } = this.run;
+      const { end, head, script } = this.run;
       const at = Math.ceil(this.time);
-      const kept = script.filter((each) => each.at <= at);
       this.notice = undefined;
       if (at >= end) return this.#moveTo(at);
-      if (kept.length >= actionsMax) {
+      if (script.filter((each) => each.at <= at).length >= actionsMax) {
         this.notice = `A run has at most ${actionsMax} actions. Rewind, or start over.`;
         return;
       }
-      if (at < head) {
-        const fork = new Run(seed, kept);
-        await this.#compute(fork, at);
-        if (fork.head < at) return;
-        this.run = fork;
-        // The last chapter of a tour ends one millisecond before its run.
-        if (head - at > 1) this.notice = `The run has forked at ${seconds(at)}. Its former future is gone.`;
-      }
+      if (!(await this.#forkAt(at))) return;
+      // The last chapter of a tour ends one millisecond before its run.
+      if (head - at > 1) this.notice = `The run has forked at ${seconds(at)}. Its former future is gone.`;
       if (restartsAll(action) && corruptedIds(this.moment).length > 0)
         this.notice = 'This change restarts all nodes. That erases a corruption, unless a snapshot has stored it.';
-      this.leaveTour();
       await this.run.act(action);
       await this.#moveTo(at);
     });
   }
 
-  #permalinkAt(at: number): string {
-    const { recording, script, seed } = this.run;
-    return formatPermalink({ seed, script, at, fingerprint: recording.momentAt(at).fingerprint });
+  /** Drops all that would happen after a time, the tour included. Resolves to false if a new link has ended the replay. */
+  async #forkAt(at: number): Promise<boolean> {
+    const { head, script, seed } = this.run;
+    if (at < head) {
+      const kept = script.filter((each) => each.at <= at);
+      const fork = new Run(seed, kept);
+      await this.#compute(fork, at);
+      if (fork.head < at) return false;
+      this.run = fork;
+    }
+    if (this.tour !== undefined) this.speed = speedAtFirst;
+    this.tour = undefined;
+    return true;
   }
 
   async #openTour(fragment: string, autoplays: boolean): Promise<void> {

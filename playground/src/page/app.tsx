@@ -24,10 +24,16 @@ interface AppProps {
   readonly open: (fragment: string) => void;
 }
 
+/** On a short phone, the masthead gives way to the part of the page that a tour is about. */
+function revealOnPhone(selector: string): void {
+  if (matchMedia('(width < 720px)').matches) document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
+}
+
 export function App({ isStill, open, player }: AppProps): JSX.Element {
   const { chapter, moment, run, time, tour } = player;
   const [selected, select] = useState<NodeId>('a');
   useLayoutEffect(() => chapter && select(chapter.node), [chapter]);
+  useLayoutEffect(() => tour && revealOnPhone(tour.isAboutLogs ? '.logs' : '.arena'), [tour]);
   const node = moment.nodes.find(({ id }) => id === selected) ?? (moment.nodes[0] as NodeView);
   const act = useCallback((action: Action) => void player.act(action), [player]);
   // Only the stage and the time bar change with each frame.

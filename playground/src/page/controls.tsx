@@ -8,7 +8,7 @@ import { Icon } from './icon.tsx';
 import { type CommandGroup, newMemberCommand, nodeCommands } from './node-commands.ts';
 import { Choice, CommandButton, type Desk, DeskContext } from './widgets.tsx';
 
-/** The tabs, each with the line that stands below it while there is nothing else to say. */
+/** The tabs, each with the hint that it shows while there is nothing else to say. */
 const tabs = {
   Node: 'Point at a button to see what it does.',
   Network: 'You can also click a link in the picture.',

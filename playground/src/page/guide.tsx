@@ -40,7 +40,7 @@ export function Guide({ open, player }: GuideProps): JSX.Element {
       <div class="steps">
         {tour !== undefined && (
           <>
-            <button type="button" class="quiet" onClick={() => player.leaveTour()}>
+            <button type="button" class="quiet" onClick={() => void player.leaveTour()}>
               Leave tour
             </button>
             <button type="button" onClick={() => player.showChapter(Math.max(0, chapterIndex - 1))}>

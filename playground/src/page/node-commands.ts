@@ -71,7 +71,7 @@ function dataCommands(moment: Moment, node: NodeView): Command[] {
   const down = obstacleOf(moment, node);
   const install = `Installs the snapshot of round ${snapshot?.round} from node ${snapshot?.from}, if it is ahead.`;
   return [
-    command('Corrupt state', ['corrupt', id], 'Flips a bit of the counter in this node’s memory.', down),
+    command('Corrupt state', ['corrupt', id], 'Makes the counter wrong in this node’s memory.', down),
     command('Verify now', ['verify', id], 'Compares the states of all nodes.', obstacleOf(moment, node, 'verify')),
     command('Take snapshot', ['takeSnapshot', id], 'Takes a snapshot, which you can install on another node.', down),
     command('Install snapshot', ['installSnapshot', id], install, snapshot ? down : 'Take a snapshot first.'),

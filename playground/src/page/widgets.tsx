@@ -4,7 +4,7 @@ import type { Action } from '../engine/action.ts';
 import type { SettingName, Settings } from '../engine/settings.ts';
 import type { Command } from './node-commands.ts';
 
-/** What a control can do: perform an action, and explain itself in the line below the controls. */
+/** What a control can do: perform an action, and explain itself in the hint of the controls. */
 export interface Desk {
   readonly act: (action: Action) => void;
   readonly explain: (hint: string | undefined) => void;

@@ -6,6 +6,9 @@ import type { ExecutionContext } from 'ava';
 /** The built page, from its folder and without a server. */
 export const builtUrl = pathToFileURL('dist/index.html').href;
 
+/** The name of the main button once a step of a tour has ended. */
+export const afterStep = /^(Next|Next tour|Try it yourself)$/;
+
 export const textOf = async (locator: Locator) => (await locator.textContent()) ?? '';
 
 export class PlaygroundPage {
@@ -43,6 +46,27 @@ export class PlaygroundPage {
 
   async click(...names: readonly string[]) {
     for (const name of names) await this.button(name).click();
+  }
+
+  /** Presses a button without the scrolling that `click` would do first. */
+  tap(name: string | RegExp) {
+    return this.page.getByRole('button', { name, exact: true }).dispatchEvent('click');
+  }
+
+  /** Skips the rest of the step that is playing, unless that step has ended by itself. */
+  async finishStep() {
+    await this.drawn();
+    await this.button('Skip').evaluateAll((all) => all[0]?.dispatchEvent(new Event('click')));
+    await this.page.getByRole('button', { name: afterStep }).waitFor();
+  }
+
+  /** Returns the text of each of these elements that does not lie between the top of the screen and the footer. */
+  outOfSight(selector: string) {
+    return this.page.locator(selector).evaluateAll((all) => {
+      const footerTop = document.querySelector('footer')?.getBoundingClientRect().top ?? 0;
+      const isOutside = ({ bottom, top }: DOMRect) => top < 0 || bottom > footerTop;
+      return all.filter((each) => isOutside(each.getBoundingClientRect())).map((each) => each.textContent);
+    });
   }
 
   /** Chooses the highest speed, which needs the fewest frames. */

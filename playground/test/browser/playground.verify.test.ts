@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava';
 import { createServer } from 'vite';
 import { Player } from '../../src/engine/player.ts';
 import { tours } from '../../src/tours/tours.ts';
-import { builtUrl, PlaygroundPage, textOf } from './playground-page.ts';
+import { afterStep, builtUrl, PlaygroundPage, textOf } from './playground-page.ts';
 
 let browser: Browser;
 test.before(async () => {
@@ -287,6 +287,74 @@ test.serial(
   },
 );
 
+const phones = [
+  phone,
+  { ...phone, viewport: { width: 390, height: 664 } },
+  { ...phone, viewport: { width: 375, height: 553 } },
+];
+
+for (const options of phones) {
+  const size = `${options.viewport.width} × ${options.viewport.height}`;
+
+  test.serial(`a phone of ${size} shows the result of a read beside its button`, async (t) => {
+    const playground = await open(t, calm, options);
+    await playground.tap('More');
+    await playground.tap('Stale');
+    await playground.page.locator('.hint .result').waitFor();
+    t.deepEqual(await playground.outOfSight('.hint .result'), []);
+    await playground.page.evaluate(() => scrollBy(0, 150));
+    t.deepEqual(await playground.outOfSight('.hint .result'), []);
+  });
+
+  test.serial(`a phone of ${size} shows each step of a tour together with its nodes`, async (t) => {
+    const playground = await open(t, `tour=${tours[0]?.name}`, { ...options, reducedMotion: 'reduce' });
+    for (const { isAboutLogs, title } of tours) {
+      const heading = playground.page.getByRole('heading', { name: title });
+      const steps = Number(/of (\d)/.exec(await textOf(heading))?.[1]);
+      const subject = isAboutLogs ? '.logs tr' : '[data-node] :is(.disc, li)';
+      await playground.tap('Play step');
+      for (let step = 1; step <= steps; step += 1) {
+        await playground.finishStep();
+        t.deepEqual(await playground.outOfSight(`.guide, ${subject}`), [], `${title}, step ${step}`);
+        t.deepEqual(await playground.covered(), [], `${title}, step ${step}`);
+        await playground.tap(afterStep);
+      }
+    }
+  });
+}
+
+test.serial('after "Leave tour", the remaining actions of the tour do not happen', async (t) => {
+  const playground = await open(t, 'tour=election');
+  await playground.finishStep();
+  const before = await playground.picture();
+  await playground.click('Leave tour');
+  await playground.button('Take the first tour').waitFor();
+  t.deepEqual(await playground.picture(), before);
+  await playground.seek(12_000);
+  t.notRegex(await playground.journal(), /killed/);
+  t.deepEqual(await playground.statuses(), ['leading', 'following', 'following', 'following', 'following']);
+});
+
+test.serial('a link that is copied in a tour opens that tour at the same moment', async (t) => {
+  const playground = await open(t, 'tour=election');
+  await playground.finishStep();
+  await playground.click('Next', 'Copy link');
+  await playground.page.waitForURL(/at=/);
+  await playground.drawn();
+  const copy = await open(t, new URL(playground.page.url()).hash.slice(1));
+  t.is(await textOf(copy.page.locator('.guide h2')), 'An election Step 2 of 4');
+  t.is(await copy.time(), await playground.time());
+  t.deepEqual(await copy.picture(), await playground.picture());
+});
+
+test.serial('a second corruption of a node does not undo the first one', async (t) => {
+  const playground = await open(t);
+  await playground.click('Select node c', 'Corrupt state', 'Corrupt state');
+  await playground.seek(3_100);
+  t.deepEqual(await playground.counters(), ['9', '9', '1033', '9', '9']);
+  t.regex(await textOf(playground.page.locator('.verdict')), /Wrong reads: c corrupted/);
+});
+
 /** Each of these runs gives its nodes many badges, while messages with labels pass them. */
 const crowds = [
   [
@@ -315,7 +383,7 @@ const lastSights: Record<string, RegExp> = {
   election: /leads.*killed/s,
   gap: /in round (\d+) +committed in round \1/,
   disk: /installed a snapshot.*disk wiped/s,
-  verify: /installed a snapshot.*flipped bit/s,
+  verify: /installed a snapshot.*has a wrong counter/s,
 };
 
 for (const { name, title } of tours) {
