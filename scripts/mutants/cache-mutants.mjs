@@ -38,7 +38,7 @@ export const cacheMutants = [
         'this.#follow() === undefined',
         'each kind of change',
       ],
-      ['H125 getMany takes a miss for a hit', " || found.includes('miss')", '', 'a repeated read'],
+      ['H125 getMany takes a miss for a hit', "found?.includes('miss')", 'false', 'a repeated read'],
     ],
     real,
   ),

@@ -79,8 +79,8 @@ const ofRanges = [
   [
     `${maps}/remote/read-pages.ts`,
     'P12 a range mixes the pages of two moments',
-    '[...page.changes, ...page.items]',
-    'page.items',
+    '[...page.changes, ...pageItems]',
+    'pageItems',
   ],
   [
     `${maps}/member/map-guard.ts`,

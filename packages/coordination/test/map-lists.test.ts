@@ -82,6 +82,22 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     }
   });
 
+  test(`getMany: on a ${user}, a key that is named twice counts once towards the limit of bytes`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const { config } = await mapsOf(cluster);
+    const keys = Array.from({ length: 9 }, (_, at) => `${at}`);
+    for (const key of keys) await clock.run(config.set(key, key.padEnd(1_000_000)));
+    const repeated = ['1', 'x', ...Array.from(keys, () => '0'), '2'];
+    const found = await clock.run(config.getMany(repeated));
+    t.deepEqual(
+      found.map((item) => (item === undefined ? 'x' : String(item.value).trim())),
+      repeated,
+    );
+    if (user === 'client')
+      t.like(await clock.failure(config.getMany([...keys, '0'])), { code: 'PAXAKOS_INVALID', option: 'getMany' });
+  });
+
   for (const [change, range, keys, result] of [
     ['a key appears', {}, { 'u/3': 1 }, 'u/2 u/3 u/4 u/6'],
     ['a key changes', {}, { 'u/2': 2 }, 'u/2 u/4 u/6'],

@@ -25,7 +25,7 @@ import type { MapFormat } from './calls/map-format.ts';
 import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './calls/map-limits.ts';
 import { checkedKeys, checkedRange, checkedText, rangeNames } from './calls/range-options.ts';
 import type { MapParts } from './map-parts.ts';
-import type { ItemSource, MapStore, StoreReadOptions } from './map-store.ts';
+import type { MapStore, StoreReadOptions } from './map-store.ts';
 import { MapOperator, type OperatedMap } from './operated-map.ts';
 import { increment } from './transactions/increment.ts';
 import { MapWatch } from './watches/map-watch.ts';
@@ -106,13 +106,8 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
 
   async getMany(keys: readonly string[], options?: MapReadOptions): Promise<(KeyValue<Value> | undefined)[]> {
     const map = this.#format.name;
-    const expected = checkedKeys(this.#format, keys).map((key) => ({ map, key }));
-    const look = (table: ItemSource): (MapItem | undefined)[] => expected.map(({ key }) => table.get(map, key));
-    const items = await this.#parts.store.lookUp(look, readOptionsOf('getMany', options), {
-      expected,
-      call: 'getMany',
-      isCacheable: true,
-    });
+    const addresses = checkedKeys(this.#format, keys).map((key) => ({ map, key }));
+    const items = await this.#parts.store.getMany(addresses, readOptionsOf('getMany', options));
     const found = (await this.#format.readAll(items.filter((item) => item !== undefined))).values();
     return items.map((item) => item && found.next().value);
   }

@@ -1,10 +1,9 @@
 import { realTime } from '@paxakos/core/plugin-kit';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { type InvalidationFeed, lacksService } from '@paxakos/link/internal';
-import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import { isLibraryMap } from '../../state/table/map-quotas.ts';
-import type { ItemSource } from '../map-store.ts';
 import type { KeyResult } from '../wire/key-query.ts';
 import {
   allMark,
@@ -103,11 +102,9 @@ export class ReadCache {
   }
 
   /** Resolves to the cached keys, or to `undefined` if any key is a miss. Fetching only the misses would mix values from two moments. */
-  async allOf(keys: readonly KeyAddress[], isLinearizable: boolean): Promise<ItemSource | undefined> {
+  async allOf(keys: readonly KeyAddress[], isLinearizable: boolean): Promise<(MapItem | undefined)[] | undefined> {
     const found = await new Promise<readonly Cached[] | undefined>((use) => this.lookUp(keys, isLinearizable, use));
-    if (found === undefined || found.includes('miss')) return undefined;
-    const items = new Map(keys.map((key, at) => [idOf(key), found[at] as MapItem | undefined]));
-    return { get: (map, key) => items.get(idOf({ map, key })), range: () => [] };
+    return found?.includes('miss') ? undefined : (found as (MapItem | undefined)[] | undefined);
   }
 
   /** Sends a query. Caches its results if the member confirms that it will report changes of these keys. */

@@ -1,9 +1,9 @@
 import { bytesOf } from '../../state/entries/change-history.ts';
-import { idOf, type KeyAddress, type KeyRange } from '../../state/entries/key-selection.ts';
+import { idOf, type KeyRange } from '../../state/entries/key-selection.ts';
 import { selectRange } from '../../state/entries/key-span.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
-import type { Refusal, ViewResult } from '../wire/view-query.ts';
+import { itemOf, type Refusal, type ViewResult } from '../wire/view-query.ts';
 
 /**
  * The number and the bytes of the keys that a client keeps for one transaction. They suffice for all that one run of its function may read, plus
@@ -101,14 +101,6 @@ export class KeySlots {
     this.#bytes += bytesIn(slot);
     return slot;
   }
-}
-
-/**
- * Returns the item of a key, and lists its fields explicitly. With a spread, V8 would give each item its own hidden class, and reading the items
- * would be slow.
- */
-function itemOf({ map, key }: KeyAddress, { version, value, ttlMs }: Omit<MapItem, keyof KeyAddress>): MapItem {
-  return ttlMs === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs };
 }
 
 function newSlot(map: string, key: string, range: KeyRange | undefined, items: readonly MapItem[]): Slot {

@@ -5,6 +5,7 @@ import type { ItemSource } from '../map-store.ts';
 import { readKeysMax } from '../wire/key-query.ts';
 import { readBytesMax } from '../wire/view-query.ts';
 import { bytesIn, type KeySlots, type Moment, type Slot } from './key-slots.ts';
+import { excessiveRead } from './view-fetcher.ts';
 
 /** One run of a function over the keys that a client has fetched so far. It takes all other keys as absent. */
 export class TrialRun<Result> implements ItemSource {
@@ -13,7 +14,6 @@ export class TrialRun<Result> implements ItemSource {
   /** The keys and ranges that the function has read before they were fetched. The run has treated such a key as absent, and guessed such a range. */
   readonly assumed: Slot[] = [];
   readonly #all: KeySlots;
-  readonly #call: string;
   /** What the function has seen in each of `slots`: the version of the key, or the items of the range. */
   readonly #seen: (number | readonly MapItem[])[] = [];
   readonly #moments = new Set<Moment>();
@@ -25,8 +25,7 @@ export class TrialRun<Result> implements ItemSource {
   #excess: InvalidError | undefined;
   #isOver = false;
 
-  constructor(all: KeySlots, fn: (items: ItemSource) => Result, call: string) {
-    this.#call = call;
+  constructor(all: KeySlots, fn: (items: ItemSource) => Result) {
     this.#all = all;
     try {
       this.#outcome = { result: fn(this) };
@@ -108,8 +107,7 @@ export class TrialRun<Result> implements ItemSource {
   }
 
   #exceed(problem: string): never {
-    const remedy = 'on a client or a replica, it can read up to 4,096 keys and 8 MiB';
-    this.#excess ??= new InvalidError(this.#call, undefined, remedy, problem);
+    this.#excess ??= excessiveRead('transaction', problem);
     throw this.#excess;
   }
 }

@@ -5,6 +5,7 @@
 // tag, followed by the message of a refusal, by the version, `ttlMs` (or 0) and value of an item, or by the items and keys of a range.
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import { bytesOf } from '../../state/entries/change-history.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/entries/map-batch.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
@@ -125,7 +126,7 @@ function tagOf(result: ViewResult): (typeof tags)[number] {
   return 'refusal' in result ? 'refused' : 'items' in result ? (result.isSteady ? 'steadyRange' : 'range') : 'item';
 }
 
-function writeList(writer: KeyWriter, items: readonly MapItem[], formOf: ValueForm): void {
+export function writeList(writer: KeyWriter, items: readonly MapItem[], formOf: ValueForm): void {
   writer.varint(items.length);
   for (const item of items) {
     writer.key(item);
@@ -133,8 +134,19 @@ function writeList(writer: KeyWriter, items: readonly MapItem[], formOf: ValueFo
   }
 }
 
-const readList = (reader: KeyReader): readonly MapItem[] =>
-  Array.from({ length: reader.count(1) }, () => Object.assign(reader.key(), readContent(reader)));
+export function readList(reader: KeyReader): readonly MapItem[] {
+  const items: MapItem[] = [];
+  for (let left = reader.count(1); left > 0; left -= 1) items.push(itemOf(reader.key(), readContent(reader)));
+  return items;
+}
+
+/**
+ * Returns the item of a key, and lists its fields explicitly. With a spread, V8 would give each item its own hidden class, and reading the items
+ * would be slow.
+ */
+export function itemOf({ map, key }: KeyAddress, { version, value, ttlMs }: Content): MapItem {
+  return ttlMs === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs };
+}
 
 function writeContent(writer: KeyWriter, { version, ttlMs = 0, value }: Content, formOf: ValueForm): void {
   writer.varint(version);
