@@ -65,6 +65,8 @@ class JsonMeter {
     if (typeof value === 'number') return this.#count(this.#lengthOf(value));
     if (typeof value !== 'object' || value === null) return this.#count('null'.length);
     if (ArrayBuffer.isView(value)) return this.#count(value.byteLength);
+    // The options of a call may have a signal, whose inherited keys take longer to list than a small write.
+    if (value instanceof AbortSignal) return true;
     if (depth < depthMax && this.#count(1) && this.#addContents(value, depth + 1)) return true;
     this.enclosing.push(value);
     return false;
