@@ -4,9 +4,15 @@ import { showText } from '@paxakos/core/contracts';
 const stringsAndNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 const stringsAndPunctuation = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]/g;
 
-/** Returns the first thing that parsing would lose. `problem` continues a sentence that begins with the name of the text. */
-export function jsonLossIn(json: string): { readonly problem: string; readonly remedy: string } | undefined {
-  if (isCanonical(json)) return undefined;
+/**
+ * Returns the first thing that parsing would lose. `problem` continues a sentence that begins with the name of the text. A caller that has parsed
+ * the text can pass the result.
+ */
+export function jsonLossIn(
+  json: string,
+  parsed?: unknown,
+): { readonly problem: string; readonly remedy: string } | undefined {
+  if (isCanonical(json, parsed)) return undefined;
   const number = roundedNumberIn(json);
   if (number !== undefined)
     return {
@@ -71,9 +77,9 @@ function repeatedFieldIn(json: string): string | undefined {
 const normalized = (json: string): string => JSON.stringify(JSON.parse(json));
 
 /** Returns true if parsing and writing gives the same text, so that nothing is lost. That is far faster than the searches above. */
-function isCanonical(json: string): boolean {
+function isCanonical(json: string, parsed: unknown): boolean {
   try {
-    return normalized(json) === json;
+    return JSON.stringify(parsed ?? JSON.parse(json)) === json;
   } catch {
     // The text is nested too deeply for `JSON.stringify`.
     return false;

@@ -63,14 +63,17 @@ function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>>
     const remedy = /^[[{]/.test(text) ? `${example}; jq -c converts indented JSON, and jq -c '.[]' an array` : example;
     throw lineError(line, `is ${showText(text, 60)}, which is no complete JSON object`, remedy);
   }
-  const fields = decoded(text, line);
-  const loss = jsonLossIn(text);
+  // Each marker of the codec begins with `$`. An escape may hide that character, or a field `__proto__`.
+  const isPlain = !/\$|__proto__|\\u00/.test(text);
+  const fields = decoded(text, line, isPlain);
+  const loss = jsonLossIn(text, isPlain ? fields : undefined);
   if (loss !== undefined) throw lineError(line, loss.problem, loss.remedy);
   return fields;
 }
 
-function decoded(text: string, line: number): Readonly<Record<string, unknown>> {
+function decoded(text: string, line: number, isPlain: boolean): Readonly<Record<string, unknown>> {
   try {
+    if (isPlain) return JSON.parse(text);
     // The codec would silently drop a field `__proto__`, so refuse it first.
     if (text.includes('__proto__') || text.includes('\\u00')) JSON.parse(text, refuseProto);
     return jsonCodec.decode(Buffer.from(text)) as Record<string, unknown>;
