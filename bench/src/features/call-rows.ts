@@ -60,8 +60,8 @@ export const callRows: readonly Row[] = [
   row('get-repeated', 'repeated `get`', 'repeatedGet'),
   row('get-json', 'first `get` of 200 kB of JSON', 'get', { ...json, count: 12 }),
   row('get-bytes', 'first `get` of 200 kB of bytes', 'get', { ...bytes, count: 24, target: 2 }),
-  row('get-many', '`getMany` of 100 keys', 'getMany', { count: 3_000 }),
-  row('entries', '`entries` of 5,000 keys', 'entries', { count: 5_000 }),
+  row('get-many', '`getMany` of 100 keys', 'getMany', { count: 3_000, target: 2 }),
+  row('entries', '`entries` of 5,000 keys', 'entries', { count: 5_000, target: 2 }),
   row('delete-prefix', '`delete` of a prefix with 10,000 keys', 'deletePrefix', { count: 10_000, target: 2 }),
   row('increment', '`increment`, 64 in flight', 'increment', { ...many, target: 2 }),
   row('watch-1', 'a change until its watch sees it', 'watch', { peer: 'Pub/Sub', target: 2 }),
@@ -104,5 +104,5 @@ export const jobRows: readonly Row[] = [
   jobDataRow('200kb', '200 kB', { value: ['json', 200_000], count: 100 }),
   row('jobs-plan', '`plan`, 64 in flight', 'plan', { ...bullmq, ...many, count: 1_000 }),
   row('jobs-delay', '`plan` until the job runs', 'jobDelay', bullmq),
-  row('schedule', '`trigger` until the schedule runs', 'trigger', bullmq),
+  row('schedule', '`trigger` until the schedule runs', 'trigger', { ...bullmq, target: 4 }),
 ];

@@ -36,6 +36,7 @@ function row(name: string, title: string, path: string, inFlight: number): Row {
     title: `an Express route that ${title} its session${inFlight > 1 ? `, ${inFlight} in flight` : ''}`,
     vias: ['startReplica'],
     peer: 'Redis stores',
+    target: 2,
     async prepare({ scope, isPeer }) {
       const storage = scope.newDirectory();
       const place = isPeer ? { url: (await startSyncedRedis(scope, storage)).url } : { storage };

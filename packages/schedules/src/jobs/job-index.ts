@@ -7,7 +7,7 @@ import {
   parseHead,
   SortedKeys,
 } from '@paxakos/coordination/internal/jobs';
-import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { pause, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';
 import type { CorrectedClock } from '../reports/corrected-clock.ts';
@@ -50,6 +50,12 @@ const isUnused = (maps: MapContent): boolean =>
   maps.sizeOf(jobsMap) + (maps.jobs.kinds?.paused.size ?? 0) + (maps.jobs.runs?.freeze().length ?? 0) === 0;
 
 /**
+ * Resolves once the transport has written the replies to the entries that are being applied, which it does in the next tick. A worker can then
+ * run its jobs while the member updates the index, and encodes the next offers.
+ */
+const afterReplies = (): Promise<void> => new Promise((resolve) => realTime.nextTick(resolve));
+
+/**
  * A member's in-memory index of the stored jobs, sorted by kind and due time, so that no worker has to read the backlog. It reads only
  * their heads, and keeps about 100 bytes for each. It decides nothing, because the log checks each claim. Unlike a watch, it never lags behind the state that a query reads: `viewOf` first processes all pending
  * changes. The index is built on first use, so it costs nothing in a cluster without jobs.
@@ -72,6 +78,8 @@ export class JobIndex {
   #maps: MapContent | undefined;
   /** The changes that are not in `#queues` yet. */
   readonly #pending: Update[] = [];
+  /** Resolves once the index has the changes of the entries that were just applied. */
+  #catchingUp: Promise<void> | undefined;
   /** Set while the index loads the stored jobs. `after` is the last key that it has loaded. */
   #load: { after: string } | undefined;
   /** The error of the member's wall clock with which the index was built. */
@@ -147,6 +155,12 @@ export class JobIndex {
     wait.onEnd(() => this.#waits.delete(wait));
   }
 
+  /** Returns true if an entry has just changed jobs, and its reply should go out before this query runs. The query is then woken. */
+  postpones(wait: QueryWait): boolean {
+    void this.#catchingUp?.then(() => wait.wake());
+    return this.#catchingUp !== undefined;
+  }
+
   dispatcherOf(kind: string): JobDispatcher {
     const known = this.#dispatchers.get(kind);
     if (known !== undefined) return known;
@@ -184,7 +198,6 @@ export class JobIndex {
   #follow(maps: MapContent): void {
     if (this.#maps !== undefined) this.#maps.jobs.onUpdate = undefined;
     this.#maps = maps;
-    const { clock, host } = this.#context;
     this.#pending.length = 0;
     maps.jobs.onUpdate = ({ key: id, version, value, former }) => {
       // The load will find this job as it is then.
@@ -196,10 +209,11 @@ export class JobIndex {
         formerVersion: former?.version,
         formerHead: former && headTextOf(former.value),
       };
-      if (this.#pending.push(update) > 1) return;
-      // If a worker has a long poll open, update the index at once. Otherwise, let the reply to the committed entry go out first, so that the
-      // process that sent the entry can work while the index is updated.
-      void (this.#waits.size > 0 ? Promise.resolve() : pause(clock, 0, host.signal)).then(() => this.#catchUp());
+      this.#pending.push(update);
+      this.#catchingUp ??= afterReplies().then(() => {
+        this.#catchingUp = undefined;
+        this.#catchUp();
+      });
     };
     void this.#reload(maps);
   }

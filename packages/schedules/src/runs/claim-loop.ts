@@ -162,7 +162,8 @@ export class ClaimLoop extends WorkLoop {
     const expected = this.#offerOf(seen, estimate);
     if (expected.lane === undefined && expected.record === seen.record) return this.#idle(expected.record, estimate);
     if (expected.lane !== undefined && this.#defers(seen, expected.record)) return this.#headStart(expected.record);
-    const time = await this.readTime();
+    // A trigger is due at any time, so it need not wait for a reading. The claim reads the time anyway.
+    const time = seen.hasTrigger && expected.lane !== undefined ? estimate : await this.readTime();
     if (this.#seen !== seen) return 0;
     const { lane, record } = this.#offerOf(seen, time);
     if (lane !== undefined) await this.#lockAndClaim(lane);

@@ -80,3 +80,16 @@ for (const group of [undefined, 'ada'])
     t.like(await statusOf(cluster), { due: 1, isOverdue: false });
     t.true([99, 100].includes(secondOf(await statusOf(cluster))));
   });
+
+test('a worker that is 150 ms from its member fills its slots in each round trip', async (t) => {
+  const cluster = await jobCluster('clients');
+  const [worker] = cluster.workers;
+  await cluster.clock.run(Promise.all(range(1, 160).map((at) => cluster.api.plan('mail', `key ${at}`))));
+  for (const id of cluster.ids) cluster.network.link(id, worker).set({ delayMs: 150 });
+  void cluster.handle(worker, { concurrency: 8 });
+  await cluster.started(80);
+  const startedAt = cluster.seconds;
+  await cluster.started(160);
+  const roundTrips = Math.round((cluster.seconds - startedAt) / 0.15);
+  t.is(roundTrips, 10);
+});
