@@ -1,7 +1,7 @@
 // Goal: `jobKinds` tells the jobs that wait for a worker from those that wait for a date. Method: a cluster on a virtual clock.
 import test from 'ava';
 import type { JobKindStatus } from '../../src/index.ts';
-import { JobCluster } from './job-cluster.ts';
+import { JobCluster, jobCluster } from './job-cluster.ts';
 import { dateAt, range } from './schedule-cluster.ts';
 
 const start = (): Promise<JobCluster> => new JobCluster('clients', 7, ['a']).begin();
