@@ -199,12 +199,12 @@ const ofAccess = [
     'packages/coordination/src/locks/lock-guard.ts',
     [
       ['H26 a client takes a lock for another holder', 'if (holder !== caller.id) throw foreignClaim();', ''],
-      ['H26 a client ends the session of another process', 'await demandOwn(host, caller, [entry.session], []);', ''],
-      ['H26 a client releases the claim of another process', 'await demandOwn(host, caller, [], entry.claims);', ''],
+      ['H26 a client ends the session of another process', 'checkOwn(caller, [entry.session], []);', ''],
+      ['H26 a client releases the claim of another process', 'checkOwn(caller, [], entry.claims);', ''],
       [
-        'H26 a member that lags lets a client release the claim of an old client',
-        "known.includes(undefined) ? await read('linearizable') : known",
-        'known',
+        'H26 a client uses an id that names no owner',
+        'ownerOf(id) !== caller.id',
+        '(ownerOf(id) ?? caller.id) !== caller.id',
       ],
     ],
     access,

@@ -208,7 +208,7 @@ export const lockMutants = [
     [
       [
         'H26 a member admits any batch of locks from a client',
-        '  await demandClaims(host, caller, batch as LeaseBatch);',
+        '  await demandClaims(caller, batch as LeaseBatch);',
         '',
       ],
       [

@@ -43,10 +43,7 @@ export const revocationMutants = [
   ),
   ...mutantsOf(
     `${coordination}/locks/lock-guard.ts`,
-    [
-      ['P13 a revocation needs no right to the lock', "{ operation: 'lock', name },", ''],
-      ['P13 a client can cut the wait of a revocation short', ' ?? table.find(session)', ''],
-    ],
+    [['P13 a revocation needs no right to the lock', "{ operation: 'lock', name },", '']],
     revocation,
   ),
   ...mutantsOf(

@@ -18,22 +18,20 @@ const claimAt = (cluster: ClientCluster, name: string): Promise<Claim> =>
       consistency: 'stale',
     });
 
-const take = (holder: string, session: string, claim: string, name = 'other'): object => ({
+const take = (holder: string, session: string, claim: string): object => ({
   type: 'lease/take',
   holder,
   session,
   durationMs: 6_000,
-  claims: [{ names: [name], claim, limit: 1, queue: true }],
+  claims: [{ names: ['other'], claim, limit: 1, queue: true }],
 });
 
 const append = (client: TestClient, entry: object): Promise<unknown> => client.append({ id: 'x', ...entry } as never);
 
-/** Each holder takes the lock x. The clients of the first release do not put their id into the ids of sessions and claims. */
+/** Each holder takes the lock x. */
 const holders: Readonly<Record<string, (cluster: ClientCluster) => Promise<unknown>>> = {
   'a member': (cluster) => cluster.clock.run(cluster.node('a').locks.take('x')),
   'another client': async (cluster) => cluster.clock.run((await cluster.connect('v')).locks.take('x')),
-  'an old client': async (cluster) =>
-    cluster.clock.run(append(await cluster.connect('v'), take('v', 'life/1', 'life/2', 'x'))),
 };
 
 for (const [who, hold] of Object.entries(holders))
@@ -53,9 +51,11 @@ for (const [who, hold] of Object.entries(holders))
       take('w', session, 'w/life/2'),
       take('w', 'w/life/1', claim),
       // A session and a claim that their owner has yet to make.
-      ...(who === 'an old client'
-        ? []
-        : [take('w', 'w/life/1', `${claim}0`), { type: 'lease/end', session: `${session}0` }]),
+      take('w', 'w/life/1', `${claim}0`),
+      { type: 'lease/end', session: `${session}0` },
+      // Ids that name no owner.
+      take('w', 'life/1', 'w/life/2'),
+      { type: 'lease/release', claims: ['life/2'] },
       { type: 'map/expire', keys: [] },
       { type: 'map/tick', version: 2, from: 0, to: 1e9 },
       { type: 'coordination/raise', version: 2, cluster: 'x', atLeast: 0 },
@@ -63,7 +63,7 @@ for (const [who, hold] of Object.entries(holders))
     const errors = await clock.run(Promise.all(entries.map((entry) => append(client, entry).catch((error) => error))));
     for (const [at, error] of errors.entries()) t.true(error instanceof ForbiddenError, JSON.stringify(entries[at]));
     t.deepEqual(await claimAt(cluster, 'x'), held);
-    for (const own of [take('w', 'own/1', 'own/2'), { type: 'lease/release', claims: ['own/2'] }])
+    for (const own of [take('w', 'w/own/1', 'w/own/2'), { type: 'lease/release', claims: ['w/own/2'] }])
       await t.notThrowsAsync(clock.run(append(client, own)));
   });
 

@@ -180,17 +180,17 @@ test('authorize: sees list, watch and revoke, and a client revokes only what it 
   );
 });
 
-test('H26: a client cannot free the revoked claim of an old client early, or append a revocation of a later version', async (t) => {
+test('H26: a client cannot free the revoked claim of another client early, or append a revocation of a later version', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
-  const [old, client] = [await cluster.connect('v'), await cluster.connect('w')];
-  const claims = [{ names: ['x'], claim: 'life/2', limit: 1, queue: true }];
-  const take = { id: '1', type: 'lease/take', holder: 'v', session: 'life/1', durationMs, claims };
-  await clock.run(old.append(take as never));
+  const [holder, client] = [await cluster.connect('v'), await cluster.connect('w')];
+  const claims = [{ names: ['x'], claim: 'v/life/2', limit: 1, queue: true }];
+  const take = { id: '1', type: 'lease/take', holder: 'v', session: 'v/life/1', durationMs, claims };
+  await clock.run(holder.append(take as never));
   t.like(await clock.run(client.locks.list()), [{ holders: [{ label: 'v', ageMs: 0, token: 2 }] }]);
   void client.locks.revoke('x');
   await clock.pass(100);
-  const clear = { id: '2', type: 'lease/clear', session: 'life/2', renewal: 3 };
+  const clear = { id: '2', type: 'lease/clear', session: 'v/life/2', renewal: 3 };
   t.like(await clock.failure(client.append(clear as never)), { code: 'PAXAKOS_FORBIDDEN' });
   const later = { id: '3', type: 'lease/revoke', version: 4, name: 'x', tokenMin: 0, tokenMax: 9 };
   t.like(await clock.failure(client.append(later as never)), { code: 'PAXAKOS_INVALID' });

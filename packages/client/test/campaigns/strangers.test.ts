@@ -207,7 +207,7 @@ test('P16: a member refuses a lease entry of another version and a payload that 
   const cluster = await startedCluster();
   const { send } = await stranger(cluster, 'w');
   const [welcome] = await send({ type: 'hello' });
-  const end = { type: 'lease/end', session: 'x' };
+  const end = { type: 'lease/end', session: 'w/life/1' };
   const payloads = [{ ...end, version: 2 }, { ...end, version: { toString: 0 } }, 'text'].map((value) =>
     jsonCodec.encode(value),
   );

@@ -36,7 +36,7 @@ function remoteTable(link: ClusterLink): RemoteTable {
   const appendServed = async (entry: AnyLogEntry, signal: AbortSignal): Promise<Commit<unknown>> => {
     // A member that has maps but no locks would apply a request for a lock, and never remove it once it expires. So before the first append, send a
     // query that fails on such a member.
-    if (!isServed) await report({ session: '', withPlaces: false }, signal);
+    if (!isServed) await report({ session: '' }, signal);
     isServed = true;
     // Strip the client's id from the entry's id, which could otherwise exceed the length limit.
     return append({ ...entry, id: entry.id.slice(link.id.length + 1) }, signal);
@@ -46,7 +46,6 @@ function remoteTable(link: ClusterLink): RemoteTable {
     clock: link.clock,
     report,
     append: appendServed,
-    appendBatch: appendServed,
     roundTripMs: () => link.roundTripMs ?? 0,
     hasMajority: (waitMs, signal) => hasMajority(link, waitMs, signal),
     reportTrouble: (trouble) => link.reportTrouble?.(trouble),

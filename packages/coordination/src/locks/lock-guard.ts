@@ -1,7 +1,7 @@
 import type { AnyLogEntry } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { ForbiddenError } from '@paxakos/errors';
-import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
+import { type LeaseEntry, leaseFormats } from '@paxakos/leaser';
 import {
   decodeLeaseBatch,
   type LeaseBatch,
@@ -12,7 +12,7 @@ import {
 import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { checkRequest } from '@paxakos/link/internal';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../shared/guard-entries.ts';
-import { combinedState, currentState } from '../state/combined/coordinated.ts';
+import { currentState } from '../state/combined/coordinated.ts';
 import { blocksGroup, groupOf } from '../state/entries/reserved-names.ts';
 
 type Host = InternalHost<ClientsNeeds>;
@@ -37,7 +37,7 @@ async function checkedEntry(
   switch (entry.type) {
     case 'lease/take':
       checkRequest(entry, Array.isArray(entry.claims) && entry.claims.every((claim) => isTexts(claim?.names)));
-      await demandClaims(host, caller, { ...entry, released: [] });
+      await demandClaims(caller, { ...entry, released: [] });
       break;
     case 'lease/batch':
       await demandLeaseBatch(host, caller, format, entry);
@@ -45,10 +45,10 @@ async function checkedEntry(
     case 'lease/extend':
     case 'lease/end':
     case 'lease/clear':
-      await demandOwn(host, caller, [entry.session], []);
+      checkOwn(caller, [entry.session], []);
       break;
     case 'lease/release':
-      await demandOwn(host, caller, [], entry.claims);
+      checkOwn(caller, [], entry.claims);
       break;
     case 'lease/revoke':
       return checkedRevocation(host, caller, format, entry);
@@ -58,14 +58,10 @@ async function checkedEntry(
   return ofFirstVersion(entry);
 }
 
-async function demandClaims(
-  host: Host,
-  caller: ClientCaller,
-  { holder, session, released, claims }: LeaseBatch,
-): Promise<void> {
+async function demandClaims(caller: ClientCaller, { holder, session, released, claims }: LeaseBatch): Promise<void> {
   if (holder !== caller.id) throw foreignClaim();
   if (claims.some(blocksGroup)) throw new ForbiddenError('lock a group of presence', 'use client.presence');
-  await demandOwn(host, caller, [session], [...released, ...claims.map(({ claim }) => claim)]);
+  checkOwn(caller, [session], [...released, ...claims.map(({ claim }) => claim)]);
   if (caller.isRestricted)
     await caller.demand(claims.flatMap(({ names }) => names.map((name) => ({ operation: 'lock', name }) as const)));
 }
@@ -80,7 +76,7 @@ async function demandLeaseBatch(
   if (version > leaseFormats.leases) throw tooNew(version);
   const batch = decodeLeaseBatch(bytes);
   checkRequest(bytes, batch !== undefined);
-  await demandClaims(host, caller, batch as LeaseBatch);
+  await demandClaims(caller, batch as LeaseBatch);
   // If the cluster cannot use batches of lock entries yet, refuse this batch. The error makes the client fall back to entries of version 1.
   const refusal = format.allowsBatches(currentState(host)?.leases) ? undefined : format.refusal();
   if (refusal !== undefined) throw refusal;
@@ -112,33 +108,14 @@ async function checkedRevocation(
 }
 
 /**
- * Rejects unless all these sessions and claims belong to the caller. A claim is one call's request to hold a lock.
+ * Throws unless all these sessions and claims belong to the caller. A claim is one call's request to hold a lock.
  *
- * An id has the form `holder/life/number`. So it names its owner even if the lease table does not contain it yet, or this member lags. Clients of
- * the first release leave the holder out, so the owner of such an id is looked up in the table. Until the table contains such an id, no other
- * client can guess it.
+ * An id has the form `holder/life/number`. So it names its owner even if the lease table does not contain it yet, or this member lags.
  */
-async function demandOwn(
-  { node }: Host,
-  caller: ClientCaller,
-  sessions: readonly string[],
-  claims: readonly string[],
-): Promise<void> {
+function checkOwn(caller: ClientCaller, sessions: readonly string[], claims: readonly string[]): void {
   checkRequest(claims, isTexts(sessions) && isTexts(claims));
   const ownerOf = (id: string): string | undefined => /^(.*)\/[^/]*\/[^/]*$/s.exec(id)?.[1];
-  const isForeign = (holder: string | undefined): boolean => holder !== undefined && holder !== caller.id;
-  const ids = [...sessions, ...claims];
-  if (ids.some((id) => id.length > idLengthMax || isForeign(ownerOf(id)))) throw foreignClaim();
-  if (ids.every((id) => ownerOf(id) !== undefined)) return;
-  const holdersIn = (table: LeaseTable): readonly (string | undefined)[] => [
-    // `lease/clear` also accepts the id of a revoked claim.
-    ...sessions.map((session) => (table.session(session) ?? table.find(session))?.holder),
-    ...claims.map((claim) => table.find(claim)?.holder),
-  ];
-  const read = (consistency: 'stale' | 'linearizable'): Promise<readonly (string | undefined)[]> =>
-    node.read((state) => holdersIn(combinedState(state).leases), { consistency, signal: caller.signal });
-  const known = await read('stale');
-  if ((known.includes(undefined) ? await read('linearizable') : known).some(isForeign)) throw foreignClaim();
+  if ([...sessions, ...claims].some((id) => id.length > idLengthMax || ownerOf(id) !== caller.id)) throw foreignClaim();
 }
 
 /** The maximum length of the id of a session or claim. No process creates a longer id, and the lease table would refuse one. */

@@ -1,6 +1,6 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { LeaseTable } from '@paxakos/leaser';
-import { type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser/internal';
+import type { SessionFeeds, SessionRequest } from '@paxakos/leaser/internal';
 import type { ClientService, ClientServices, LocalLink, QueryWait } from '@paxakos/link';
 import { checkRequest } from '@paxakos/link/internal';
 import { type LockPage, lockPage, type PageRequest } from '../locks/lock-page.ts';
@@ -62,33 +62,18 @@ export function serveLockReads(link: LocalLink, clients: ClientServices | undefi
 /** Lets each client read its own claims: the locks that its calls hold or wait for. */
 export function serveSessions(clients: ClientServices, feeds: SessionFeeds): void {
   clients.serve('locks/session', {
-    isAffectedBy,
-    changedKeys: (state) =>
-      combinedState(state).leases.changed.flatMap(({ session, names }) => [
-        `session/${session}`,
-        ...names.map((name) => `line/${name}`),
-      ]),
+    // `feeds` wakes the queries.
+    isAffectedBy: () => false,
     // A client may always read its claims, because each claim was authorized when it was made.
     authorize: async (request) => request,
     prepare: (request, wait: QueryWait) => {
-      const { session, withPlaces, seen, since } = (request ?? {}) as SessionRequest;
+      const { session, seen, since } = (request ?? {}) as SessionRequest;
       checkRequest(
         request,
         typeof session === 'string' && [seen, since].every((each) => each === undefined || typeof each === 'string'),
       );
-      const checked = { session, withPlaces: withPlaces === true, ...(seen !== undefined && { seen }) };
-      if (since !== undefined) {
-        wait.onEnd(feeds.onChange(session, () => wait.wake()));
-        return (state) => feeds.report(combinedState(state).leases, { ...checked, since });
-      }
-      // A client of the first release sends no `since`, so it gets all its claims instead of their changes.
-      return (state) => {
-        const { leases } = combinedState(state);
-        const report = sessionReport(leases, checked);
-        const queueKeys = report === undefined && checked.withPlaces ? queueKeysOf(leases, session) : [];
-        wait.forKeys([`session/${session}`, ...queueKeys]);
-        return report;
-      };
+      wait.onEnd(feeds.onChange(session, () => wait.wake()));
+      return (state) => feeds.report(combinedState(state).leases, request as SessionRequest);
     },
   });
 }
@@ -140,14 +125,6 @@ function listService(clock: Clock): ClientService {
       }
     },
   };
-}
-
-/** Returns the wake-up key of each lock queue in which a claim of the session waits. */
-function queueKeysOf(table: LeaseTable, session: string): readonly string[] {
-  const waiting = Array.from(table.claimsOf(session), (claim) => table.find(claim)).filter(
-    (claim) => claim?.token === undefined,
-  );
-  return waiting.flatMap((claim) => claim?.names.map((name) => `line/${name}`) ?? []);
 }
 
 function holders(table: LeaseTable, name: string, seen: number | undefined): readonly object[] | undefined {

@@ -6,7 +6,7 @@ export type { PortableLeases } from './portable-leases.ts';
 export { RemoteLeaser } from './remote/remote-leaser.ts';
 export type { RemoteTable } from './remote/remote-session.ts';
 export { SessionFeeds } from './remote/session-feeds.ts';
-export { type SessionReport, type SessionRequest, sessionReport } from './remote/session-report.ts';
+export type { SessionReport, SessionRequest } from './remote/session-report.ts';
 export type { LeaseCaller } from './session/lease-handle.ts';
 export { checkedLabel, wallMsOf } from './table/claim-notes.ts';
 export { decodeLeaseBatch, type LeaseBatch, type LeaseBatchEntry } from './table/lease-batch.ts';

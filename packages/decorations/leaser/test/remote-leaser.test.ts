@@ -3,9 +3,9 @@
 import { OutcomeSlot } from '@paxakos/core/internal';
 import { flushMicrotasks, seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { LeaseTable } from '../src/index.ts';
+import { type LeaseEntry, LeaseTable } from '../src/index.ts';
 import { RemoteLeaser } from '../src/remote/remote-leaser.ts';
-import { sessionReport } from '../src/remote/session-report.ts';
+import { reportedClaim } from '../src/remote/session-report.ts';
 
 function remote() {
   const clock = new TestClock();
@@ -18,16 +18,19 @@ function remote() {
       append: async (entry) => {
         control.round += 1;
         const commit = new OutcomeSlot(control.round);
-        commit.fill(table.apply(entry));
+        commit.fill(table.apply(entry as LeaseEntry));
         return commit;
       },
-      report: (request) =>
+      report: ({ session, seen }) =>
         new Promise((resolve) => {
-          const value = sessionReport(table, request);
-          const deliver = resolve.bind(undefined, { round: control.round, value: value as never });
           // A request that waits for a change is never answered, as if its answer were lost.
-          if (value !== undefined && control.isHoldingBack) control.heldBack.push(deliver);
-          else if (value !== undefined) deliver();
+          if (seen !== undefined) return;
+          const claims = Array.from(table.claimsOf(session), (claim) => reportedClaim(table, claim));
+          const renewal = table.session(session)?.renewal ?? 0;
+          const value = { summary: '', claims, renewal, allowsBatches: false } as const;
+          const deliver = resolve.bind(undefined, { round: control.round, value });
+          if (control.isHoldingBack) control.heldBack.push(deliver);
+          else deliver();
         }),
     },
     seeded(1),

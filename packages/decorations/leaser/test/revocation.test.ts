@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import { claimDetails, type LeaseClaim, LeaseTable } from '../src/index.ts';
-import { sessionReport } from '../src/remote/session-report.ts';
 import { release, take } from './lease-entries.ts';
 
 const revoke = (table: LeaseTable, tokenMin: unknown, tokenMax: unknown = tokenMin): number =>
@@ -29,10 +28,10 @@ test('golden: a frozen table with times and a revocation', (t) => {
   t.is(JSON.stringify(new LeaseTable(JSON.parse(frozen)).freeze()), frozen);
 });
 
-test('H26: a revoked claim blocks its lease, but the report for a client of the first release lacks it', (t) => {
+test('H26: a revoked claim blocks its lease, but is no longer among the claims of its session', (t) => {
   for (const table of [revokedTable(), new LeaseTable(revokedTable().freeze())]) {
     t.like(table.holdersOf('x'), [{ claim: 'held', revocation: 5 }]);
-    t.deepEqual(sessionReport(table, { session: 's', withPlaces: false })?.claims, [['other', 3, 0]]);
+    t.deepEqual([...table.claimsOf('s')], ['other']);
     table.apply({ id: 'e', type: 'lease/extend', session: 's' });
     t.like([...table.expiring()].at(-1), { session: 'held', renewal: 5 }, 'a renewal does not reach it');
     t.deepEqual([clear(table, 'held', 4), clear(table, 'other', undefined as never)], [false, false]);

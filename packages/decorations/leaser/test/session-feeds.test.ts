@@ -142,7 +142,6 @@ test('H26: a mirror lists exactly the claims of its round, and no token that the
       if (world.random() < 0.4) {
         const report = members[world.random() < 0.9 ? 0 : 1]?.report(table, {
           session: 's',
-          withPlaces: true,
           since: mirror.cursor,
         });
         if (report?.removed !== undefined) counts.changes += 1;
@@ -150,7 +149,7 @@ test('H26: a mirror lists exactly the claims of its round, and no token that the
       }
       if (world.random() < 0.1) {
         // Another reader makes the member forget changes that the mirror still lacks.
-        const read = (since: string) => members[0]?.report(table, { session: 's', withPlaces: true, since });
+        const read = (since: string) => members[0]?.report(table, { session: 's', since });
         read(read('')?.cursor ?? '');
       }
       while (inFlight.length > 0 && world.random() < 0.8) {

@@ -1,4 +1,4 @@
-import { AbortedError, type Commit, type Random, StoppedError } from '@paxakos/core/contracts';
+import { AbortedError, type AnyLogEntry, type Commit, type Random, StoppedError } from '@paxakos/core/contracts';
 import { checkedMs, endWithin, randomId } from '@paxakos/core/plugin-kit';
 import type { Lease } from '../lease.ts';
 import { checkedLeaseNames, driftMaxDefault, durationMsDefault, type TakeLeaseOptions } from '../leaser-options.ts';
@@ -10,7 +10,6 @@ import type { SessionKeeper } from '../session/session-keeper.ts';
 import type { Lag } from '../session/session-stall.ts';
 import { StopGrace } from '../session/stop-grace.ts';
 import { checkedLabel, labelNote, lifeNote, sessionNote } from '../table/claim-notes.ts';
-import type { LeaseEntry } from '../table/lease-entry.ts';
 import { type RemoteFormat, RemoteSession, type RemoteTable } from './remote-session.ts';
 import { placeMark } from './session-report.ts';
 
@@ -124,7 +123,7 @@ export class RemoteLeaser {
     for (const keeper of this.#keepers) keeper.close({ reason: 'lost', ...end }, error);
   }
 
-  #noted(entry: LeaseEntry, commit: Promise<Commit<unknown>>): Promise<Commit<unknown>> {
+  #noted(entry: AnyLogEntry, commit: Promise<Commit<unknown>>): Promise<Commit<unknown>> {
     if (entry.type !== 'lease/end') return commit;
     const forget = (): void => void this.#ending.delete(commit);
     this.#ending.add(commit);

@@ -21,10 +21,8 @@ export interface RemoteTable {
   /** The id of this process. */
   readonly id: NodeId;
   readonly clock: Clock;
-  /** Appends an entry, and retries until `signal` is aborted or a retry is pointless. */
-  append(entry: LeaseEntry, signal: AbortSignal): Promise<Commit<unknown>>;
-  /** Appends a batch of claims and releases, and retries as `append` does. It is called only after a report with `allowsBatches` has arrived. */
-  appendBatch?(entry: LeaseBatchEntry, signal: AbortSignal): Promise<Commit<unknown>>;
+  /** Appends an entry, and retries until `signal` is aborted or a retry is pointless. A batch follows only a report with `allowsBatches`. */
+  append(entry: LeaseEntry | LeaseBatchEntry, signal: AbortSignal): Promise<Commit<unknown>>;
   /**
    * Asks a member for the current claims of a session. Resolves to that report and its round. The report must reflect every entry whose `append` has
    * resolved before this call.
@@ -63,8 +61,8 @@ export class RemoteSession {
   readonly #mirror = new SessionMirror();
   /** The `onPlace` functions of the waiting calls, by claim. */
   readonly #onPlaces = new Map<string, (place: number) => void>();
-  /** The pending long poll for the next report. `withPlaces` is true if the poll has asked for queue positions. */
-  #following: { readonly end: AbortController; readonly withPlaces: boolean } | undefined;
+  /** Ends the pending long poll for the next report. */
+  #following: AbortController | undefined;
   #cancelQuiet: (() => void) | undefined;
   #isOver = false;
 
@@ -87,7 +85,7 @@ export class RemoteSession {
       reportTrouble: (trouble) => table.reportTrouble?.(trouble),
       onEnd: (keeper) => {
         this.#isOver = true;
-        this.#following?.end.abort();
+        this.#following?.abort();
         this.#cancelQuiet?.();
         parts.onEnd(keeper);
       },
@@ -124,7 +122,7 @@ export class RemoteSession {
 
   async #appendBatch(entry: LeaseBatchEntry, signal: AbortSignal): Promise<Commit<unknown>> {
     try {
-      return await (this.#table.appendBatch as NonNullable<RemoteTable['appendBatch']>)(entry, signal);
+      return await this.#table.append(entry, signal);
     } catch (error) {
       if (isPaxakosError(error, 'PAXAKOS_UPGRADE') || isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY'))
         this.#format.allowsBatches = false;
@@ -141,33 +139,23 @@ export class RemoteSession {
       });
   }
 
-  /** Long-polls for a report with a change. Replaces a pending request if queue positions are needed, and that request did not ask for them. */
+  /** Long-polls for a report with a change. */
   async #follow(): Promise<void> {
-    const withPlaces = this.#onPlaces.size > 0;
-    if (this.#isOver || this.#mirror.session() === undefined) return;
-    if (this.#following !== undefined && (this.#following.withPlaces || !withPlaces)) return;
-    this.#following?.end.abort();
-    const following = { end: new AbortController(), withPlaces };
-    this.#following = following;
-    const hasReport = await this.#fetch({ seen: this.#mirror.summary }, following.end.signal).then(
+    if (this.#isOver || this.#following !== undefined || this.#mirror.session() === undefined) return;
+    this.#following = new AbortController();
+    const hasReport = await this.#fetch({ seen: '' }, this.#following.signal).then(
       () => true,
       () => false,
     );
-    if (this.#following !== following) return;
     this.#following = undefined;
     // After an error, the next renewal fetches a report and tries again. If the error lasts, that renewal reports it.
     if (hasReport) this.#followSoon();
   }
 
   async #fetch(wait: Pick<SessionRequest, 'seen'>, signal: AbortSignal): Promise<void> {
-    const request = {
-      session: this.keeper.session,
-      withPlaces: this.#onPlaces.size > 0,
-      since: this.#mirror.cursor,
-      ...wait,
-    };
+    const request = { session: this.keeper.session, since: this.#mirror.cursor, ...wait };
     const { round, value } = await this.#table.report(request, signal);
-    this.#format.allowsBatches = value.allowsBatches === true && this.#table.appendBatch !== undefined;
+    this.#format.allowsBatches = value.allowsBatches;
     for (const claim of this.#mirror.update(round, value)) {
       this.keeper.onChange(claim, this.#mirror);
       const place = this.#mirror.find(claim)?.place ?? 0;

@@ -67,12 +67,11 @@ export class SessionFeeds {
     const renewal = table.session(session)?.renewal ?? 0;
     const revoked = table.revokedOf(session);
     const allowsBatches = this.format.allowsBatches(table);
-    const head = { summary: '', renewal, allowsBatches, ...(revoked && { revoked: [...revoked] }) };
+    const head = { summary: '' as const, renewal, allowsBatches, ...(revoked && { revoked: [...revoked] }) };
     if (renewal === 0) return { ...head, claims: [] };
     const feed = this.#feeds.get(session) ?? this.#begin(table, session);
     const cursor = `${feed.id}/${feed.last}`;
-    const reported = (claim: string): SessionReport['claims'][number] =>
-      reportedClaim(table, claim, claim.endsWith(placeMark));
+    const reported = (claim: string): SessionReport['claims'][number] => reportedClaim(table, claim);
     const after = since.startsWith(`${feed.id}/`) ? Number(since.slice(feed.id.length + 1)) : Number.NaN;
     if (!(after >= feed.forgotten && after <= feed.last))
       return { ...head, cursor, claims: Array.from(table.claimsOf(session), reported) };

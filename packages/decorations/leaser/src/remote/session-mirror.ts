@@ -14,13 +14,12 @@ interface MirroredClaim {
  */
 export class SessionMirror implements SessionView {
   #round: RoundNum = 0;
-  /** The number of the session's last renewal as of `#round`: 0 if the table lacked the session, and `undefined` if the report did not say. */
+  /** The number of the session's last renewal as of `#round`; 0 if the table lacked the session. */
   #renewal: number | undefined = 0;
   readonly #claims = new Map<string, MirroredClaim>();
   readonly #ids = new Set<string>();
   #revoked: ReadonlySet<string> | undefined;
   #waiting = 0;
-  summary = '';
   cursor = '';
 
   get isWaiting(): boolean {
@@ -28,14 +27,10 @@ export class SessionMirror implements SessionView {
   }
 
   /** Applies a report, unless it is older than the mirror. Returns the ids of the claims that may have changed. */
-  update(
-    round: RoundNum,
-    { summary, claims, removed, revoked, cursor = '', renewal }: SessionReport,
-  ): readonly string[] {
+  update(round: RoundNum, { claims, removed, revoked, cursor = '', renewal }: SessionReport): readonly string[] {
     if (round < this.#round) return [];
     this.#round = round;
     this.#renewal = renewal;
-    this.summary = summary;
     this.cursor = cursor;
     const listed = new Set(claims.map(([claim]) => claim));
     const gone = (removed ?? [...this.#ids]).filter((claim) => this.#ids.has(claim) && !listed.has(claim));
@@ -69,7 +64,6 @@ export class SessionMirror implements SessionView {
     if (size !== this.#ids.size - gone.length + made.length) return false;
     this.#round = round;
     this.#renewal = renewal;
-    this.summary = '';
     for (const claim of gone) this.#remove(claim);
     for (const [at, { claim }] of claims.entries()) {
       const token = results[at];
