@@ -156,7 +156,7 @@ const ofLimits = [
   ...of(
     'decode-delegation-message',
     ['messages'],
-    ['H67 a malformed message of delegation throws', 'if (error instanceof MalformedError) return undefined;', ''],
+    ['H67 a malformed message of delegation throws', 'return unlessMalformed(', 'return ((read) => read())('],
     ['H67 a message of delegation has any number of items', ' && items.length < itemsMax', ''],
   ),
   ...of(

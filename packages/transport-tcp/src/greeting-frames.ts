@@ -7,9 +7,11 @@
 // The caller chooses the newest version that both sides support. Both proofs cover the challenge, so an attacker cannot force an older version.
 // A caller whose key is optional proves first that it has no key, and then, in the second proof, that it has the key.
 // A reader ignores extra bytes at the end of a hello or a verdict.
+
 import { randomBytes } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 
 /** The only version that this node reads and writes. */
 export const greetingVersion = 2;
@@ -58,7 +60,7 @@ export function writeHello({ cluster, from, to, version, silenceMs }: Hello): Ui
 /** Reads a hello without its proof. Returns `undefined` if it is malformed. */
 export function readHello(bytes: Uint8Array): Hello | undefined {
   const reader = new ByteReader(bytes);
-  try {
+  return unlessMalformed(() => {
     reader.raw(nonceBytes);
     const names = {
       cluster: reader.text(nameBytesMax),
@@ -68,10 +70,7 @@ export function readHello(bytes: Uint8Array): Hello | undefined {
     const version = reader.u8();
     const silenceMs = readSilence(reader.raw(reader.remaining));
     return silenceMs === undefined ? undefined : { ...names, version, silenceMs };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 export function writeSilence(silenceMs: number): Uint8Array {

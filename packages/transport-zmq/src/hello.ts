@@ -3,8 +3,10 @@
 //   "PXZ" and the version of this message · the newest version that the sender reads · cluster, sender, receiver, endpoint, mistaken id
 //
 // A reader ignores further bytes in each part.
+
 import type { NodeId } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 
 /** The newest version of messages that this node reads. */
 export const newestVersion = 1;
@@ -38,10 +40,5 @@ export function readHello([head, , body]: readonly Buffer[]): Hello | number | u
   if (version > newestVersion) return version;
   const reader = new ByteReader(body);
   const text = (): string => reader.text(textBytesMax);
-  try {
-    return { cluster: text(), from: text(), to: text(), endpoint: text(), mistakenFor: text() };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  return unlessMalformed(() => ({ cluster: text(), from: text(), to: text(), endpoint: text(), mistakenFor: text() }));
 }

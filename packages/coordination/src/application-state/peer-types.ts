@@ -1,6 +1,6 @@
 import type { Channel, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import { type InternalHost, WorkPauses } from '@paxakos/core/internal';
-import { ByteReader, ByteWriter, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
+import { type InternalHost, unlessMalformed, WorkPauses } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter, whenAborted } from '@paxakos/core/plugin-kit';
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 
 /** The types of entries that a state handles; `undefined` if it does not list them. */
@@ -26,16 +26,13 @@ export function encodeTypesMessage({ isQuestion, types }: TypesMessage): Uint8Ar
 
 export function decodeTypesMessage(bytes: Uint8Array): TypesMessage | undefined {
   const reader = new ByteReader();
-  try {
+  return unlessMalformed(() => {
     reader.open(bytes, 1);
     const [isQuestion, isListed] = [reader.boolean(), reader.boolean()];
     const types: string[] = [];
     while (reader.remaining > 0) types.push(readCodeUnits(reader));
     return { isQuestion, types: isListed ? types : undefined };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Channel, NodeId } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
-import { ByteReader, ByteWriter, endWithin, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
+import { type InternalHost, unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter, endWithin, whenAborted } from '@paxakos/core/plugin-kit';
 
 /** A question is sent this many times, at least this many milliseconds apart, before a member counts as silent. */
 const triesMax = 5;
@@ -24,13 +24,10 @@ export function encodePeerMessage({ isQuestion, id, body }: PeerMessage): Uint8A
 export function decodePeerMessage(bytes: Uint8Array): PeerMessage | undefined {
   if (bytes[0] !== version) return undefined;
   const reader = new ByteReader();
-  try {
+  return unlessMalformed(() => {
     reader.open(bytes, 1);
     return { isQuestion: reader.boolean(), id: reader.varint(), body: reader.block(bytes.length).slice() };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /** Asks the other members something that only their running code can answer. A question may arrive twice. */

@@ -16,6 +16,16 @@ export class MalformedError extends Error {
   }
 }
 
+/** Returns the result of `read`, or `undefined` if `read` finds malformed bytes. */
+export function unlessMalformed<Value>(read: () => Value): Value | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof MalformedError) return undefined;
+    throw error;
+  }
+}
+
 /** The greatest integer that a `number` can represent exactly. */
 const safeMax: number = Number.MAX_SAFE_INTEGER;
 

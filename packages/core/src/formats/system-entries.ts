@@ -1,4 +1,4 @@
-import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
+import { ByteReader, unlessMalformed } from '../bytes/byte-reader.ts';
 import { addressBytesMax } from '../bytes/byte-writer.ts';
 import {
   block,
@@ -84,10 +84,5 @@ export function replacedBy(entry: Entry): ReplacedEntry | undefined {
 }
 
 function payloadIn<Value>(entry: Entry, layout: Layout<Value>): Value | undefined {
-  try {
-    return readWhole(layout, new ByteReader(payloadOf(entry)));
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  return unlessMalformed(() => readWhole(layout, new ByteReader(payloadOf(entry))));
 }

@@ -1,4 +1,4 @@
-import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
+import { ByteReader, unlessMalformed } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
@@ -177,15 +177,12 @@ export class FormatExchange {
 const reader: ByteReader = /* @__PURE__ */ new ByteReader();
 
 function decoded(bytes: Uint8Array): { isQuestion: boolean; versions: ReadonlyMap<string, number> } | undefined {
-  try {
+  return unlessMalformed(() => {
     reader.open(bytes);
     const isQuestion = reader.boolean();
     const versions = new Map<string, number>();
     for (let count = 0; reader.remaining > 0 && count < formatsMax; count += 1)
       versions.set(reader.text(formatNameBytesMax), Math.max(1, reader.varint()));
     return { isQuestion, versions };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }

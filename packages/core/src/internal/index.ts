@@ -2,9 +2,22 @@
 
 export { binaryCodecOf, decodeWith } from '../bytes/binary-codec.ts';
 export { isBinaryForm, textFormOf } from '../bytes/binary-form.ts';
+export { unlessMalformed } from '../bytes/byte-reader.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { detached } from '../bytes/is-bytes.ts';
-export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
+export {
+  block,
+  boolean,
+  type Layout,
+  list,
+  omitted,
+  optional,
+  readWhole,
+  record,
+  storedAs,
+  union,
+  varint,
+} from '../bytes/layout.ts';
 export { stateCodecOf } from '../bytes/state-codec.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export type { GuardedBids } from '../contracts/bid-guard.ts';

@@ -2,8 +2,6 @@ import type { NodeInfo, RoundNum } from '@paxakos/core/contracts';
 
 /** The message format version. Messages of other versions are refused. */
 export const messageVersion = 1;
-/** The types of messages. A message's type is encoded as its index in this list. */
-export const messageTypes = ['find', 'have', 'none', 'open', 'pending', 'opened', 'want', 'chunk', 'gone'] as const;
 
 /** The maximum number of members, and of chunk indexes, in one message. */
 export const membersMax = 32;

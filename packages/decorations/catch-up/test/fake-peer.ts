@@ -1,7 +1,6 @@
 import type { Channel, DecorationHost, NodeInfo } from '@paxakos/core';
+import { decodeCatchUpMessage, encodeCatchUpMessage } from '../src/catch-up-codec.ts';
 import type { CatchUpMessage } from '../src/catch-up-message.ts';
-import { decodeCatchUpMessage } from '../src/decode-catch-up-message.ts';
-import { encodeCatchUpMessage } from '../src/encode-catch-up-message.ts';
 
 /** A peer that a test controls. */
 export class FakePeer {

@@ -1,9 +1,9 @@
 // Goal: no message from a peer breaks a node, or makes it exceed its limits. Method: the test controls a peer.
+
 import { MalformedError } from '@paxakos/core/plugin-kit';
 import test from 'ava';
+import { decodeCatchUpMessage, encodeCatchUpMessage } from '../src/catch-up-codec.ts';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
-import { decodeCatchUpMessage } from '../src/decode-catch-up-message.ts';
-import { encodeCatchUpMessage } from '../src/encode-catch-up-message.ts';
 import { FakePeer } from './fake-peer.ts';
 import { TestCluster } from './test-cluster.ts';
 import { add, fill } from './test-state.ts';

@@ -1,5 +1,5 @@
 import type { SessionTicket } from '@paxakos/core/contracts';
-import { readTicket } from '@paxakos/core/internal';
+import { readTicket, unlessMalformed } from '@paxakos/core/internal';
 import { ByteReader, MalformedError } from '@paxakos/core/plugin-kit';
 import { readCodeUnits, readWireError } from '@paxakos/errors/internal';
 import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
@@ -23,13 +23,10 @@ const sharedReader = new ByteReader();
  * `bytes`.
  */
 export function decodeDelegationMessage(bytes: Uint8Array): DelegationMessage | undefined {
-  try {
+  return unlessMalformed(() => {
     sharedReader.open(bytes);
     return readMessage(sharedReader);
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 function readMessage(reader: ByteReader): DelegationMessage {

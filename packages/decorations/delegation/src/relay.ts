@@ -1,6 +1,6 @@
 import type { Channel, Format, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import type { InternalHost } from '@paxakos/core/internal';
-import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { type InternalHost, unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 
 /**
  * The version of the message format `delegation` that adds the `Envelope` for relayed messages. The message inside an envelope has an earlier
@@ -26,16 +26,13 @@ export function encodeEnvelope({ path, message }: Envelope): Uint8Array {
 }
 
 function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
-  try {
+  return unlessMalformed(() => {
     const reader = new ByteReader();
     reader.open(bytes, 1);
     const path = Array.from({ length: reader.u8() }, () => reader.text(idBytesMax));
     const isValid = path.length <= pathMax && new Set(path).size === path.length;
     return isValid ? { path, message: reader.raw(reader.remaining) } : undefined;
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { NodeId, RoundNum } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 
 /**
  * The version of the message format `ensureLeadership` that added the messages in this file. Version 1 has only one message: an empty request for a
@@ -74,7 +75,7 @@ const reader: ByteReader = /* @__PURE__ */ new ByteReader();
 
 /** Returns `undefined` if the bytes are malformed. */
 export function decodeCanvass(bytes: Uint8Array): CanvassMessage | undefined {
-  try {
+  return unlessMalformed(() => {
     reader.open(bytes);
     const [version, code, id, value] = [reader.u8(), reader.u8(), reader.varint(), reader.varint()];
     const path: NodeId[] = [];
@@ -84,8 +85,5 @@ export function decodeCanvass(bytes: Uint8Array): CanvassMessage | undefined {
     if (kind === 'answer') return { type: 'answer', id, misses: value, path };
     if (kind === 'read' || kind === 'seen') return { type: kind, id, round: value };
     return kind && { type: 'question', id, urgency: kind, via: path[0] ?? '', committed: value };
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 import { idBytesMax } from './canvass-message.ts';
 
 /** The version of the message format `ensureLeadership` that adds probes. The messages in `canvass-message.ts` still carry their earlier version. */
@@ -37,15 +38,12 @@ const votersMax = 256;
 
 /** Returns `undefined` if the bytes are malformed. */
 export function decodeProbe(bytes: Uint8Array): Probe | undefined {
-  try {
+  return unlessMalformed(() => {
     reader.open(bytes);
     const [version, flag, number] = [reader.u8(), reader.u8(), reader.varint()];
     const lost = new Map<NodeId, number>();
     while (reader.remaining > 0 && lost.size < votersMax) lost.set(reader.text(idBytesMax), reader.u8());
     const isValid = version === probeVersion && flag <= 1 && [...lost.values()].every((count) => count < probesCounted);
     return isValid && reader.remaining === 0 ? { number, isInviting: flag === 1, lost } : undefined;
-  } catch (error) {
-    if (error instanceof MalformedError) return undefined;
-    throw error;
-  }
+  });
 }
