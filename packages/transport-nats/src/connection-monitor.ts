@@ -1,7 +1,7 @@
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { escapeText } from '@paxakos/settings';
+import type { BrokerTopics } from '@paxakos/settings/internal';
 import type { BusConnection } from './bus-connection.ts';
-import type { Subjects } from './subjects.ts';
 
 interface Permission {
   readonly operation?: string;
@@ -33,7 +33,7 @@ export class ConnectionMonitor {
   readonly #bus: BusConnection;
   readonly #trouble: TroubleReporter;
   /** The transport's subjects. Permission errors for other subjects are ignored: they belong to the application, which may share the connection. */
-  readonly #subjects: Subjects;
+  readonly #subjects: BrokerTopics;
   readonly #callbacks: MonitorCallbacks;
   readonly #statuses: AsyncIterable<BusStatus> & { stop?(): void };
   #isDown = false;
@@ -45,7 +45,7 @@ export class ConnectionMonitor {
   /** Describes the last transport operation that the server refused. */
   refusal: string | undefined;
 
-  constructor(bus: BusConnection, trouble: TroubleReporter, subjects: Subjects, callbacks: MonitorCallbacks) {
+  constructor(bus: BusConnection, trouble: TroubleReporter, subjects: BrokerTopics, callbacks: MonitorCallbacks) {
     this.#bus = bus;
     this.#trouble = trouble;
     this.#subjects = subjects;
@@ -110,11 +110,12 @@ export class ConnectionMonitor {
     const { operation, subject } = permissionContext ?? error ?? {};
     if (operation === undefined || subject === undefined) {
       this.#onServerError(escapeText(error?.message ?? String(data), 200));
-    } else if (this.#subjects.isForGroups(subject)) {
+    } else if (subject.startsWith(this.#subjects.controlOf('')) || subject.startsWith(this.#subjects.ofGroup(''))) {
+      // These subjects are needed only for sending to groups. The transport also works without them.
       this.#callbacks.onGroupsRefused();
-    } else if (subject.startsWith(`${this.#subjects.base}.`)) {
+    } else if (subject.startsWith(this.#subjects.start)) {
       const verb = operation === 'subscription' ? 'subscribe' : 'publish';
-      const remedy = `allow this user to publish and to subscribe to ${this.#subjects.base}.>`;
+      const remedy = `allow this user to publish and to subscribe to ${this.#subjects.start}>`;
       this.refusal = `the NATS server does not let this user ${verb} to ${escapeText(subject)}: ${remedy}`;
       if (this.isOpen) this.#trouble.refused(undefined, this.refusal);
     }

@@ -1,4 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+
 import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
@@ -11,6 +12,7 @@ import {
 } from '@paxakos/core/contracts';
 import { MemberFinder } from '@paxakos/core/internal';
 import { ReceiverGroups, receiverListBytesMax, TroubleReporter } from '@paxakos/core/plugin-kit';
+import { BrokerTopics } from '@paxakos/settings/internal';
 import type { BusConnection } from './bus-connection.ts';
 import { checkProtection } from './check-protection.ts';
 import { connectToServer, discardSocket } from './connect-to-server.ts';
@@ -19,7 +21,6 @@ import { type NatsTransportOptions, type ResolvedNatsOptions, resolveOptions } f
 import { OpenLimit } from './open-limit.ts';
 import { roundTrip } from './round-trip.ts';
 import { SendWindow } from './send-window.ts';
-import { Subjects } from './subjects.ts';
 import { Subscriptions } from './subscriptions.ts';
 
 /** A transport over NATS. */
@@ -60,7 +61,7 @@ class Nats implements NatsTransport {
   #monitor: ConnectionMonitor | undefined;
   #sendWindow: SendWindow | undefined;
   #self: NodeInfo | undefined;
-  #subjects: Subjects | undefined;
+  #subjects: BrokerTopics | undefined;
   #groups: ReceiverGroups | undefined;
   #finder: MemberFinder | undefined;
   #subscriptions: Subscriptions | undefined;
@@ -122,7 +123,7 @@ class Nats implements NatsTransport {
       this.#drop(ids, `a frame of ${frame.byteLength} bytes is larger than frameBytesMax, ${frameBytesMax}`);
       return;
     }
-    const subjects = this.#subjects as Subjects;
+    const subjects = this.#subjects as BrokerTopics;
     const route = this.#groups?.routeOf(ids, frame.byteLength);
     if (route !== undefined)
       this.#publish(subjects.ofGroup(route.group), Buffer.concat([route.list, frame]), route.ids);
@@ -161,7 +162,7 @@ class Nats implements NatsTransport {
     this.#bus = bus;
     if (bus.isClosed()) throw new TransportError('the given connection is closed: pass an open one');
     this.#self = self;
-    const subjects = new Subjects(prefix, cluster);
+    const subjects = new BrokerTopics(prefix, cluster, { separator: '.', escapeMark: '=' });
     this.#subjects = subjects;
     const monitor = new ConnectionMonitor(bus, this.#trouble, subjects, {
       onStale: () => this.#discardOwn(bus),
@@ -179,7 +180,7 @@ class Nats implements NatsTransport {
   #receive(
     bus: BusConnection,
     self: NodeInfo,
-    subjects: Subjects,
+    subjects: BrokerTopics,
     deliver: (frame: Uint8Array) => void,
   ): ReceiverGroups {
     const deliverSafely = (frame: Uint8Array | undefined): void => {

@@ -3,10 +3,11 @@
 //
 // Between its frames, the sender publishes `mark BYTES SENDER` to the receiver's control channel. The mark arrives behind these frames.
 // The receiver answers with `read BYTES RECEIVER`. Lost frames need no special handling, because the next answer covers them too.
+
 import type { NodeId } from '@paxakos/core/contracts';
 import { Fifo } from '@paxakos/core/internal';
 import type { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
-import type { Channels } from './channels.ts';
+import type { BrokerTopics } from '@paxakos/settings/internal';
 import { overheadBytes, type Publisher } from './publisher.ts';
 
 /**
@@ -22,7 +23,7 @@ const controlBytesMax = 1_024;
 /** The dependencies of the flow control. */
 export interface FlowControlParts {
   readonly self: NodeId;
-  readonly channels: Channels;
+  readonly channels: BrokerTopics;
   readonly groups: Pick<ReceiverGroups, 'routeOf'>;
   readonly publisher: Pick<Publisher, 'publish'>;
   /** The maximum total size of the frames that wait, in bytes. */

@@ -1,4 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+
 import { randomUUID } from 'node:crypto';
 import {
   type NodeId,
@@ -10,8 +11,8 @@ import {
 } from '@paxakos/core/contracts';
 import { MemberFinder } from '@paxakos/core/internal';
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
+import { BrokerTopics } from '@paxakos/settings/internal';
 import type { Endpoint } from './address.ts';
-import { Channels } from './channels.ts';
 import { type ConnectionTarget, checkProtection, connectionTargetOf, textOf } from './connection-target.ts';
 import type { Credentials } from './credentials.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
@@ -149,12 +150,13 @@ export class OverRedis implements RedisTransport {
   ): Promise<void> {
     const { prefix, openMsMax, queueBytesMax } = this.#options;
     const { options, selector, server } = target;
-    const channels = new Channels(prefix, cluster, selector !== undefined);
+    const isSharded = selector !== undefined;
+    // In a Redis Cluster, the braces put all channels into one slot, so a single server handles them and preserves the order of the frames.
+    const channels = new BrokerTopics(prefix, cluster, { separator: ':', escapeMark: '%', hasBraces: isSharded });
     this.#self = self;
     const isTls = options.tls !== undefined && options.tls !== null;
-    const isSharded = selector !== undefined;
     const option = this.#options.client === undefined ? 'url' : 'client';
-    const context: OpenErrorContext = { server, option, isTls, isSharded, channels: channels.pattern, openMsMax };
+    const context: OpenErrorContext = { server, option, isTls, isSharded, channels: `${channels.start}*`, openMsMax };
     const callbacks = {
       onChange: () => {
         attempt.check();
@@ -203,7 +205,7 @@ export class OverRedis implements RedisTransport {
 
   #receive(
     subscriber: Subscriber,
-    channels: Channels,
+    channels: BrokerTopics,
     self: NodeId,
     deliver: (frame: Uint8Array) => void,
   ): ReceiverGroups {

@@ -1,8 +1,9 @@
 // Goal: a sender never lets more than its window wait at the server, and never stalls for good. Method: a publisher that records messages.
+
 import type { TransportTrouble } from '@paxakos/core/contracts';
 import { TroubleReporter } from '@paxakos/core/plugin-kit';
+import { BrokerTopics } from '@paxakos/settings/internal';
 import test from 'ava';
-import { Channels } from '../src/channels.ts';
 import { FlowControl, windowBytes } from '../src/flow-control.ts';
 
 const frameBytes = windowBytes / 4;
@@ -14,7 +15,7 @@ function sender() {
   trouble.listener = (each) => troubles.push(each);
   const flow = new FlowControl({
     self: 'a',
-    channels: new Channels('p', 'c', false),
+    channels: new BrokerTopics('p', 'c', { separator: ':', escapeMark: '%' }),
     groups: { routeOf: (ids) => (ids.length > 1 ? { group: 'g', ids, list: new Uint8Array() } : undefined) },
     queueBytesMax: 8 * (frameBytes + 512),
     trouble,
