@@ -1,6 +1,6 @@
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { TransportError } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
 import type { BusConnection } from './bus-connection.ts';
 import type { OpenLimit } from './open-limit.ts';
 
@@ -38,25 +38,9 @@ export async function roundTrip(bus: BusConnection, send: () => void, limits: Wa
 }
 
 function untilDeadline(answer: Promise<void>, { limit, signal }: WaitLimits): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const afterCleanup = (finish: () => void) => (): void => {
-      unwatch();
-      signal.removeEventListener('abort', abort);
-      finish();
-    };
-    const rejectLate = (): void =>
-      reject(
-        new TransportError(
-          `the NATS server did not answer within ${limit.msMax} ms (openMsMax): check that it is running`,
-        ),
-      );
-    const abort = afterCleanup(() => reject(closedError()));
-    const unwatch = whenAborted(limit.timeUp, afterCleanup(rejectLate));
-    signal.addEventListener('abort', abort, { once: true });
-    if (signal.aborted) abort();
-    if (limit.timeUp.aborted) afterCleanup(rejectLate)();
-    answer.then(afterCleanup(resolve), (error) => afterCleanup(() => reject(error))());
-  });
+  const lateError = (): TransportError =>
+    new TransportError(`the NATS server did not answer within ${limit.msMax} ms (openMsMax): check that it is running`);
+  return unlessAborted(unlessAborted(answer, limit.timeUp, lateError), signal, closedError);
 }
 
 function closedError(): TransportError {

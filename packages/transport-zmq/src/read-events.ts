@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { endWithin, realTimers } from '@paxakos/core/plugin-kit';
 import type { Event, Observer } from 'zeromq';
 
 const closeMsMax = 1_000;
@@ -27,10 +28,5 @@ export async function readEvents(events: Observer, onEvent: (event: Event) => vo
 
 /** Waits up to 1 s for all sockets to close completely. */
 export async function allEnded(ended: readonly Promise<void>[]): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, closeMsMax);
-  });
-  await Promise.race([Promise.all(ended), late]);
-  clearTimeout(timer);
+  await endWithin(realTimers, closeMsMax, Promise.all(ended));
 }

@@ -1,6 +1,6 @@
 import type { Channel, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import { type InternalHost, unlessMalformed, WorkPauses } from '@paxakos/core/internal';
-import { ByteReader, ByteWriter, whenAborted } from '@paxakos/core/plugin-kit';
+import { type InternalHost, unlessMalformed } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter, pause, whenAborted } from '@paxakos/core/plugin-kit';
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 
 /** The types of entries that a state handles; `undefined` if it does not list them. */
@@ -43,7 +43,6 @@ export class PeerTypes {
   readonly #host: InternalHost;
   #own: HandledTypes;
   readonly #channel: Channel;
-  readonly #pauses: WorkPauses;
   /** The last answer of each member. It is kept while that member is down, because the member may return with the same code. */
   readonly #heard = new Map<NodeId, HandledTypes>();
 
@@ -56,8 +55,6 @@ export class PeerTypes {
     whenAborted(host.signal, unwatch);
     const format = host.format('entryTypes', version);
     this.#channel = host.channel('types');
-    this.#pauses = new WorkPauses(host.clock);
-    whenAborted(host.signal, () => this.#pauses.end());
     this.#channel.onMessage((sender, bytes) => {
       const message = format.accepts(sender.id, bytes[0]) ? decodeTypesMessage(bytes) : undefined;
       if (message === undefined || !host.node.members.all.some(({ id }) => id === sender.id)) return;
@@ -107,12 +104,12 @@ export class PeerTypes {
 
   /** Asks the members that have never answered, and resolves to those that stay silent. */
   async #askUnheard(): Promise<readonly NodeId[]> {
-    const { node } = this.#host;
+    const { clock, node, signal } = this.#host;
     for (let questions = 0; ; questions += 1) {
       const unheard = node.members.all.filter(({ id }) => id !== node.id && !this.#heard.has(id));
       if (unheard.length === 0 || questions === questionsMax) return unheard.map(({ id }) => id);
       this.#question(unheard);
-      await this.#pauses.pause(pauseMs);
+      await pause(clock, pauseMs, signal);
     }
   }
 }

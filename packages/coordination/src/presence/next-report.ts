@@ -1,5 +1,4 @@
-import { WorkPauses } from '@paxakos/core/internal';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { pause } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
 import { lacksService } from '@paxakos/link/internal';
 import { groupOf } from '../recipe/index.ts';
@@ -24,8 +23,7 @@ export async function nextReport(
   } catch (error) {
     if (!lacksService(error)) throw error;
   }
-  const pauses = new WorkPauses(link.clock);
-  if (cursor !== '' && !signal.aborted) await pauses.pause(pollMs).then(whenAborted(signal, () => pauses.end()));
+  if (cursor !== '') await pause(link.clock, pollMs, signal);
   const { value: claims } = await link.query<readonly GroupClaim[]>('locks/holders', { name: lock }, options);
   return { cursor: 'polled', claims };
 }

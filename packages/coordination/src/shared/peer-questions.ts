@@ -72,12 +72,10 @@ export class PeerQuestions<Answer extends object> {
     const id = (this.#lastId ?? Math.floor(random() * 2 ** 32) * 2 ** 16) + 1;
     this.#lastId = id;
     const answers = new Map<NodeId, Answer>();
-    let unwatch = (): void => {};
-    const complete = new Promise<void>((resolve) => {
-      unwatch = whenAborted(signal, resolve);
-      this.#open.set(id, (member, answer) => {
-        if (answers.set(member, answer).size >= members.length) resolve();
-      });
+    const { promise: complete, resolve } = Promise.withResolvers<void>();
+    const unwatch = whenAborted(signal, resolve);
+    this.#open.set(id, (member, answer) => {
+      if (answers.set(member, answer).size >= members.length) resolve();
     });
     for (let tries = 0; tries < triesMax && answers.size < members.length && !signal.aborted; tries += 1) {
       const unheard = node.members.all.filter((each) => members.includes(each.id) && !answers.has(each.id));

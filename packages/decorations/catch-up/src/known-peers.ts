@@ -21,11 +21,7 @@ export class KnownPeers {
     if (info.id === this.#node.id) return;
     this.#others.delete(info.id);
     this.#others.set(info.id, info);
-    if (this.#others.size <= othersMax) return;
-    for (const id of this.#others.keys()) {
-      this.#others.delete(id);
-      return;
-    }
+    if (this.#others.size > othersMax) this.#others.delete(this.#others.keys().next().value as NodeId);
   }
 
   /** Remembers the current members, because a member that is removed later may still be able to serve a snapshot. */

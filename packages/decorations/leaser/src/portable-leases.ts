@@ -1,5 +1,5 @@
 import { AbortedError, type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError } from '@paxakos/errors';
 import type { TakeLeaseOptions } from './leaser-options.ts';
 import { lifeNote } from './table/claim-notes.ts';
@@ -60,10 +60,7 @@ export function portableLeases({ node }: DecorationHost<AnyLogEntry>, parts: Por
   const apply = async (type: 'lease/extend' | 'lease/end', session: string, signal?: AbortSignal): Promise<unknown> => {
     const entry = { id: parts.nextId(), type, version: 1, session };
     const commit = await node.append(entry, { ...(signal && { signal }) });
-    return new Promise((resolve, reject) => {
-      const unwatch = whenAborted(signal, () => reject(new AbortedError('unknown', signal?.reason)));
-      commit.applied().finally(unwatch).then(resolve, reject);
-    });
+    return unlessAborted(commit.applied(), signal, (reason) => new AbortedError('unknown', reason));
   };
   return {
     async take(name, options = {}) {

@@ -55,7 +55,7 @@ export class VersionSwitch {
   #triedRound = 0;
   #isSettled = false;
   #startupWait: Promise<void> | undefined;
-  #endWait = (): void => {};
+  readonly #settled = Promise.withResolvers<void>();
   /** Updates the maps that describe the state, if the member has maps. */
   keepRecords = async (_state: VersionedState): Promise<void> => {};
 
@@ -95,20 +95,16 @@ export class VersionSwitch {
    */
   startupWait(isForEntry = false): Promise<void> | undefined {
     if (this.#isSettled || !(this.state?.pending.length || (isForEntry && this.state?.isFresh))) return undefined;
-    this.#startupWait ??= endWithin(
-      this.#host.clock,
-      startupWaitMsMax,
-      new Promise<void>((resolve) => {
-        this.#endWait = resolve;
-      }),
-    ).then(() => this.#settle());
+    this.#startupWait ??= endWithin(this.#host.clock, startupWaitMsMax, this.#settled.promise).then(() =>
+      this.#settle(),
+    );
     return this.#startupWait;
   }
 
   #settle(): void {
     this.#isSettled = true;
     this.#startupWait = undefined;
-    this.#endWait();
+    this.#settled.resolve();
   }
 
   async status(): Promise<VersionStatus | undefined> {
