@@ -1,5 +1,5 @@
 import { type Communicator, type OverTransportOptions, overTransport, type Transport } from '@paxakos/core';
-import { runCase } from '../transport/run-case.ts';
+import { casesOf } from '../transport/run-case.ts';
 import type { TransportCapability, TransportFixture } from '../transport/transport-fixture.ts';
 import { chunkCases } from './chunk-cases.ts';
 import { CommunicatorHarness } from './communicator-harness.ts';
@@ -48,11 +48,9 @@ export function communicatorCases(
   options: CommunicatorSuiteOptions = {},
 ): readonly CommunicatorCase[] {
   const { communicator = overTransport, frameBytesMax } = options;
-  const applies = (requires: readonly TransportCapability[]): boolean =>
-    requires.every((capability) => capabilities.includes(capability));
-  return allCases.flatMap(([title, work, requires = []]) => {
-    const run = async (): Promise<void> =>
-      runCase(title, new CommunicatorHarness(await create(), communicator, frameBytesMax), work);
-    return applies(requires) ? [{ title, requires, run }] : [];
-  });
+  return casesOf(
+    allCases,
+    capabilities,
+    async () => new CommunicatorHarness(await create(), communicator, frameBytesMax),
+  );
 }

@@ -11,6 +11,7 @@ import type {
 } from '@paxakos/core';
 import { ends, expect, until } from '../transport/expect.ts';
 import { limited } from '../transport/limited.ts';
+import type { CaseTable } from '../transport/run-case.ts';
 import type { TransportCapability, TransportFixture } from '../transport/transport-fixture.ts';
 import { InterceptingTransport } from './intercepting-transport.ts';
 import { bytesIn, channelMessage, textOf } from './messages.ts';
@@ -50,11 +51,7 @@ const clock: Clock = {
 };
 
 /** Each case's title, test function and required capabilities. */
-export type CommunicatorCaseTable = readonly (readonly [
-  title: string,
-  work: (harness: CommunicatorHarness) => Promise<void>,
-  requires?: readonly TransportCapability[],
-])[];
+export type CommunicatorCaseTable = CaseTable<CommunicatorHarness, TransportCapability>;
 
 /** The nodes used by one test case. */
 export class CommunicatorHarness implements AsyncDisposable {

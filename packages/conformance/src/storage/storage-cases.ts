@@ -1,4 +1,4 @@
-import { within } from '../transport/expect.ts';
+import { casesOf } from '../transport/run-case.ts';
 import { appendCases } from './append-cases.ts';
 import { durabilityCases } from './durability-cases.ts';
 import { failureCases } from './failure-cases.ts';
@@ -19,8 +19,6 @@ export interface StorageCase {
   run(): Promise<void>;
 }
 
-const caseMsMax = 600_000;
-
 /**
  * Returns the rules of the storage contract as cases for any test runner. Each case creates a fixture, uses it and disposes of it. A case
  * is left out if it needs a capability missing from `capabilities`.
@@ -35,13 +33,5 @@ export function storageCases(
   capabilities: readonly StorageCapability[] = [],
 ): readonly StorageCase[] {
   const tables = [openCases, appendCases, readCases, snapshotCases, durabilityCases, failureCases, noteCases];
-  const applies = (requires: readonly StorageCapability[]): boolean =>
-    requires.every((capability) => capabilities.includes(capability));
-  return tables.flat().flatMap(([title, work, requires = []]) => {
-    const run = async (): Promise<void> => {
-      await using harness = new StorageHarness(await create());
-      await within(caseMsMax, title, work(harness));
-    };
-    return applies(requires) ? [{ title, requires, run }] : [];
-  });
+  return casesOf(tables.flat(), capabilities, async () => new StorageHarness(await create()));
 }

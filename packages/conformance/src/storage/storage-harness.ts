@@ -1,6 +1,7 @@
 import type { LogRecord, RoundRange, Snapshot, Storage, StorageErrorCode } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { bytesOf, expect, isSame } from '../transport/expect.ts';
+import type { CaseTable } from '../transport/run-case.ts';
 import type { StorageCapability, StorageFixture } from './storage-fixture.ts';
 
 /** A snapshot that was read from a storage. */
@@ -17,11 +18,7 @@ export interface OpenStorage {
 }
 
 /** Each case's title, test function and required capabilities. */
-export type StorageCaseTable = readonly (readonly [
-  title: string,
-  work: (harness: StorageHarness) => Promise<void>,
-  requires?: readonly StorageCapability[],
-])[];
+export type StorageCaseTable = CaseTable<StorageHarness, StorageCapability>;
 
 /** The storages used by one test case. Disposing of the harness closes all of them. */
 export class StorageHarness implements AsyncDisposable {
@@ -44,9 +41,9 @@ export class StorageHarness implements AsyncDisposable {
     const storage = await this.make();
     const { records } = await storage.open();
     const stored = await storage.openSnapshot();
-    const snapshot = stored && { round: stored.round, bytes: joined(await gather(stored.read())) };
+    const snapshot = stored && { round: stored.round, bytes: joined(await Array.fromAsync(stored.read())) };
     await stored?.close();
-    return { storage, snapshot, records: await gather(records) };
+    return { storage, snapshot, records: await Array.fromAsync(records) };
   }
 
   /** Simulates a power cut. The open storages cannot be closed afterwards. */
@@ -99,12 +96,6 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array {
     at += chunk.length;
   }
   return bytes;
-}
-
-export async function gather(records: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> {
-  const all: Uint8Array[] = [];
-  for await (const record of records) all.push(record);
-  return all;
 }
 
 /** Fails unless the records match those generated from `seeds`, in the same order. */

@@ -4,7 +4,7 @@ import { isolationCases } from './isolation-cases.ts';
 import { lifecycleCases } from './lifecycle-cases.ts';
 import { loadCases } from './load-cases.ts';
 import { remoteCases } from './remote-cases.ts';
-import { runCase } from './run-case.ts';
+import { casesOf } from './run-case.ts';
 import type { TransportCapability, TransportFixture } from './transport-fixture.ts';
 import { TransportHarness } from './transport-harness.ts';
 
@@ -34,14 +34,5 @@ export function transportCases(
   create: () => TransportFixture | Promise<TransportFixture>,
   capabilities: readonly TransportCapability[] = [],
 ): readonly TransportCase[] {
-  const applies = (requires: readonly TransportCapability[]): boolean =>
-    requires.every((capability) => capabilities.includes(capability));
-  return allCases.flatMap(([title, work, requires = []]) => {
-    const run = async (): Promise<void> =>
-      runCase(title, new TransportHarness(await create()), async (harness) => {
-        await work(harness);
-        harness.checkTroubles();
-      });
-    return applies(requires) ? [{ title, requires, run }] : [];
-  });
+  return casesOf(allCases, capabilities, async () => new TransportHarness(await create()));
 }

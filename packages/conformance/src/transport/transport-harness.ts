@@ -1,5 +1,6 @@
 import type { NodeId, NodeInfo, Transport, TransportTrouble } from '@paxakos/core/contracts';
 import { bytesOf, ends, expect, isSame, pause, seedOf, until } from './expect.ts';
+import type { CaseTable } from './run-case.ts';
 import type { TransportCapability, TransportFixture, TransportNode } from './transport-fixture.ts';
 
 /** An open node that records everything it receives. */
@@ -22,11 +23,7 @@ const settleMs = 20;
 const greeting = [71, 114];
 
 /** Each case's title, test function and required capabilities. */
-export type TransportCaseTable = readonly (readonly [
-  title: string,
-  work: (harness: TransportHarness) => Promise<void>,
-  requires?: readonly TransportCapability[],
-])[];
+export type TransportCaseTable = CaseTable<TransportHarness, TransportCapability>;
 
 /** The nodes used by one test case. */
 export class TransportHarness implements AsyncDisposable {
