@@ -243,7 +243,7 @@ test('mandate: detects a proposal backed by promises from another cluster (P5, H
   const cluster = new ScriptedCluster(1);
   cluster.elect(n1, ['a', 'b']);
   const fields = { type: 'dismiss', node: 'b' };
-  cluster.see({ type: 'invoked', operation: { entry: { id: 'x', ...fields }, node: 'a', ordinal: 1 } });
+  cluster.see({ type: 'invoked', operation: { entry: { id: 'x', ...fields }, node: 'a' } });
   cluster.propose(n1, 1, entryOf('x', fields));
   for (const id of ['a', 'b']) cluster.accept(id, n1, 1, entryOf('x', fields));
   cluster.commit('a', n1, 1);
@@ -257,7 +257,7 @@ for (const accepts of [true, false]) {
     const cluster = new ScriptedCluster(1);
     cluster.elect(n1, ['b', 'c']);
     const fields = { type: 'dismiss', node: 'b' };
-    cluster.see({ type: 'invoked', operation: { entry: { id: 'x', ...fields }, node: 'a', ordinal: 1 } });
+    cluster.see({ type: 'invoked', operation: { entry: { id: 'x', ...fields }, node: 'a' } });
     cluster.propose(n1, 1, entryOf('x', fields));
     for (const id of accepts ? ['a', 'c'] : ['b', 'c']) cluster.accept(id, n1, 1, entryOf('x', fields));
     cluster.commit('a', n1, 1);

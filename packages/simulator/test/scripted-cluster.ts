@@ -51,7 +51,6 @@ export class ScriptedCluster {
   readonly #scheduler = new Scheduler();
   readonly #checkers: readonly Checker[];
   readonly #log: InferredLog;
-  #operations = 0;
 
   constructor(window = 4) {
     const factory = testbedFactory(['a', 'b', 'c'], window);
@@ -171,13 +170,12 @@ export class ScriptedCluster {
 
   invoke(id: string): AnyLogEntry {
     const entry = { id, type: 'add', amount: 1 } as AnyLogEntry;
-    this.#operations += 1;
-    this.see({ type: 'invoked', operation: { entry, node: 'a', ordinal: this.#operations } });
+    this.see({ type: 'invoked', operation: { entry, node: 'a' } });
     return entry;
   }
 
   settle(entry: AnyLogEntry, settled: OperationResult): void {
-    this.see({ type: 'settled', operation: { entry, node: 'a', ordinal: this.#operations }, settled });
+    this.see({ type: 'settled', operation: { entry, node: 'a' }, settled });
   }
 
   /** Makes `a` commit and apply an entry, with the acceptances of `a` and `b`. */

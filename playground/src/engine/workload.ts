@@ -89,7 +89,7 @@ export class Workload {
   /** Appends, and tells the checkers what the caller was promised. */
   async #checked(node: string, entry: AddEntry, append: () => Promise<Commit<unknown>>): Promise<string> {
     const world = this.#world;
-    const operation = { entry, node, ordinal: this.#count };
+    const operation = { entry, node };
     world.touched.add(node);
     world.observe({ type: 'invoked', operation });
     try {

@@ -9,7 +9,6 @@ import { isMajority } from '../observe/membership-model.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class AgreementChecker implements Checker {
-  readonly name = 'agreement';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
 

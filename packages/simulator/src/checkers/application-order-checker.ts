@@ -6,7 +6,6 @@ import type { InferredLog } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class ApplicationOrderChecker implements Checker {
-  readonly name = 'order of application';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   /** For each life, the last round that its state includes. A state from a snapshot includes all rounds of the snapshot. */

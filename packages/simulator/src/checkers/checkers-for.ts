@@ -19,26 +19,35 @@ import { QuorumChecker } from './quorum-checker.ts';
 import { ReplayChecker } from './replay-checker.ts';
 import { StateEqualityChecker } from './state-equality-checker.ts';
 
+interface CheckerParts {
+  readonly log: InferredLog;
+  readonly models: readonly SequentialModel[];
+  readonly openBytesMax: number;
+  readonly snapshotEveryBytes: number;
+}
+
+const checkers: Readonly<Record<string, (report: ReportViolation, parts: CheckerParts) => Checker>> = {
+  invariants: (report) => new InvariantsChecker(report),
+  'one value': (report, { log }) => new OneValueChecker(log, report),
+  promises: (report, { log }) => new PromisesChecker(log, report),
+  durability: (report, { log }) => new DurabilityChecker(log, report),
+  participation: (report, { log }) => new ParticipationChecker(log, report),
+  'one life': (report) => new OneLifeChecker(report),
+  mandate: (report, { log }) => new MandateChecker(log, report),
+  quorum: (report, { log }) => new QuorumChecker(log, report),
+  agreement: (report, { log }) => new AgreementChecker(log, report),
+  integrity: (report, { log }) => new IntegrityChecker(log, report),
+  honesty: (report, { log }) => new HonestyChecker(log, report),
+  'order of application': (report, { log }) => new ApplicationOrderChecker(log, report),
+  'state equality': (report, { log }) => new StateEqualityChecker(log, report),
+  linearizability: (report, { log, models }) => new LinearizabilityChecker(log, models, report),
+  progress: (report) => new ProgressChecker(report),
+  memory: (report, { log, openBytesMax }) => new MemoryChecker(log, openBytesMax, report),
+  replay: (report, { snapshotEveryBytes }) => new ReplayChecker(snapshotEveryBytes, report),
+};
+
 /** The names that the `unchecked` option accepts. */
-export const checkerNames: readonly string[] = [
-  'invariants',
-  'one value',
-  'promises',
-  'durability',
-  'participation',
-  'one life',
-  'mandate',
-  'quorum',
-  'agreement',
-  'integrity',
-  'honesty',
-  'order of application',
-  'state equality',
-  'linearizability',
-  'progress',
-  'memory',
-  'replay',
-];
+export const checkerNames: readonly string[] = Object.keys(checkers);
 
 /**
  * Returns the checkers of a run, except for the `unchecked` ones. Each observation is passed to them in this order.
@@ -53,28 +62,8 @@ export function checkersFor(
   reportViolation: (checker: string, problem: string) => void,
   snapshotEveryBytes: number = Number.POSITIVE_INFINITY,
 ): Checker[] {
-  const as =
-    (name: string): ReportViolation =>
-    (problem) =>
-      reportViolation(name, problem);
-  const all = [
-    new InvariantsChecker(as('invariants')),
-    new OneValueChecker(log, as('one value')),
-    new PromisesChecker(log, as('promises')),
-    new DurabilityChecker(log, as('durability')),
-    new ParticipationChecker(log, as('participation')),
-    new OneLifeChecker(as('one life')),
-    new MandateChecker(log, as('mandate')),
-    new QuorumChecker(log, as('quorum')),
-    new AgreementChecker(log, as('agreement')),
-    new IntegrityChecker(log, as('integrity')),
-    new HonestyChecker(log, as('honesty')),
-    new ApplicationOrderChecker(log, as('order of application')),
-    new StateEqualityChecker(log, as('state equality')),
-    new LinearizabilityChecker(log, models, as('linearizability')),
-    new ProgressChecker(as('progress')),
-    new MemoryChecker(log, openBytesMax, as('memory')),
-    new ReplayChecker(snapshotEveryBytes, as('replay')),
-  ];
-  return all.filter(({ name }) => !unchecked.includes(name));
+  const parts = { log, models, openBytesMax, snapshotEveryBytes };
+  return Object.entries(checkers)
+    .filter(([name]) => !unchecked.includes(name))
+    .map(([name, create]) => create((problem) => reportViolation(name, problem), parts));
 }

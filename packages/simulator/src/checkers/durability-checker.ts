@@ -54,7 +54,6 @@ interface Writes {
 }
 
 export class DurabilityChecker implements Checker {
-  readonly name = 'durability';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   /** The data that each disk must contain. */

@@ -6,7 +6,6 @@ import type { InferredLog } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class HonestyChecker implements Checker {
-  readonly name = 'honesty';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   /** The ids of the entries whose last append failed with the effect `'none'`. */

@@ -5,7 +5,6 @@ import type { InferredLog } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class IntegrityChecker implements Checker {
-  readonly name = 'integrity';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   readonly #appended = new Map<string, AnyLogEntry>();

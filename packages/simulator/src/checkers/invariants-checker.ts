@@ -25,7 +25,6 @@ const intruderReason =
   /^the peer reports a vote that this node never cast|^another cluster named|^the peer belongs to the cluster|^the peer creates the cluster with|^the founding that the peer reports|clusters with the same name answer|has the id of this node|under the id of this node/;
 
 export class InvariantsChecker implements Checker {
-  readonly name = 'invariants';
   readonly #reportViolation: ReportViolation;
   /** The disk faults in each life of a node. */
   readonly #harmed = new WeakMap<Life, Set<Harm>>();

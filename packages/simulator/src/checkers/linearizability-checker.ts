@@ -106,7 +106,6 @@ interface TrackedCall extends Call {
 
 /** Checks the history of all clients against the models at the end of a run. */
 export class LinearizabilityChecker implements Checker {
-  readonly name = 'linearizability';
   readonly #log: Pick<InferredLog, 'model'>;
   readonly #models: readonly SequentialModel[];
   readonly #reportViolation: ReportViolation;

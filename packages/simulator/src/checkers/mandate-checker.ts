@@ -14,7 +14,6 @@ interface Coverage {
 }
 
 export class MandateChecker implements Checker {
-  readonly name = 'mandate';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   readonly #promises = new Map<string, Coverage[]>();

@@ -53,7 +53,6 @@ interface Held {
 }
 
 export class MemoryChecker implements Checker {
-  readonly name = 'memory';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   readonly #held = new WeakMap<Life, Held>();

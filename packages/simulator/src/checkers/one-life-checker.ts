@@ -7,7 +7,6 @@ import type { Checker, Observation, ReportViolation } from '../observe/observati
 import { isVote } from './participation-checker.ts';
 
 export class OneLifeChecker implements Checker {
-  readonly name = 'one life';
   readonly #reportViolation: ReportViolation;
   readonly #voters = new Map<IncarnationId, Life>();
   /**

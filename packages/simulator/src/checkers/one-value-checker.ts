@@ -7,7 +7,6 @@ import { type InferredLog, nameOf, sameEntry } from '../observe/inferred-log.ts'
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class OneValueChecker implements Checker {
-  readonly name = 'one value';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
 

@@ -14,7 +14,6 @@ export function isVote(message: Message): message is Vote {
 }
 
 export class ParticipationChecker implements Checker {
-  readonly name = 'participation';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   readonly #owners = new Map<IncarnationId, NodeId>();

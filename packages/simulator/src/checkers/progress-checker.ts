@@ -6,7 +6,6 @@ import type { Checker, Observation, ReportViolation } from '../observe/observati
 export const progressWithinMs = 5_000;
 
 export class ProgressChecker implements Checker {
-  readonly name = 'progress';
   readonly #reportViolation: ReportViolation;
 
   constructor(reportViolation: ReportViolation) {

@@ -7,7 +7,6 @@ import { type InferredLog, nameOf } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class PromisesChecker implements Checker {
-  readonly name = 'promises';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   /** The greatest coordination number that each incarnation has written to a disk. */

@@ -7,7 +7,6 @@ import { type InferredLog, nameOf, sameEntry } from '../observe/inferred-log.ts'
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 export class QuorumChecker implements Checker {
-  readonly name = 'quorum';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
 

@@ -13,7 +13,6 @@ interface Start {
 }
 
 export class ReplayChecker implements Checker {
-  readonly name = 'replay';
   readonly #snapshotEveryBytes: number;
   readonly #reportViolation: ReportViolation;
   /** The lives that have not been checked yet. */

@@ -10,7 +10,6 @@ import type { Checker, Observation, Operation, ReportViolation } from '../observ
 
 /** Compares states by their digests. */
 export class StateEqualityChecker implements Checker {
-  readonly name = 'state equality';
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   /** For each life that is starting, the round of the snapshot that it restores. */

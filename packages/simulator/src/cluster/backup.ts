@@ -13,9 +13,7 @@ export interface Backup {
 
 /** Reads an entire snapshot into a single byte array. */
 export async function bytesOf(snapshot: Snapshot): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of snapshot) chunks.push(chunk);
-  return new Uint8Array(Buffer.concat(chunks));
+  return new Uint8Array(Buffer.concat(await Array.fromAsync(snapshot)));
 }
 
 export async function backupOf(

@@ -105,7 +105,7 @@ export class Clients {
     if (life === undefined || node === undefined) return Promise.resolve(false);
     this.appends += 1;
     const hasTicket = options.session !== undefined;
-    const operation: Operation = { entry, node: host.id, ordinal: this.appends, hasTicket };
+    const operation: Operation = { entry, node: host.id, hasTicket };
     const pending: Pending = { operation, life, isAhead: options.round !== undefined };
     this.#pending.add(pending);
     this.#world.observe({ type: 'invoked', operation });
@@ -142,7 +142,7 @@ export class Clients {
     if (life === undefined || node === undefined || wanted === undefined) return;
     const { entry, read } = wanted;
     this.appends += 1;
-    const operation: Operation = { entry, node: host.id, ordinal: this.appends, isRead: true };
+    const operation: Operation = { entry, node: host.id, isRead: true };
     const pending: Pending = { operation, life, isAhead: false };
     this.#pending.add(pending);
     this.#world.observe({ type: 'invoked', operation });

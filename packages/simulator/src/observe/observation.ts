@@ -18,8 +18,6 @@ export interface Operation {
    */
   readonly entry: AnyLogEntry;
   readonly node: NodeId;
-  /** The operation's sequence number within the run. */
-  readonly ordinal: number;
   /** True for a read. The entry of a read is never appended. */
   readonly isRead?: boolean;
   /** True for an append with a session ticket. Several operations with the same entry may then be in progress at once. */
@@ -112,7 +110,6 @@ export type Observation =
 
 /** Watches a run, and reports each property that does not hold. */
 export interface Checker {
-  readonly name: string;
   /** The number of objects whose histories were too complex to check. */
   readonly undecided?: number;
   see(observation: Observation): void;
