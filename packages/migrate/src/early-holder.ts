@@ -3,6 +3,7 @@ import { open, readdir, readFile, readlink } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { StorageError } from '@paxakos/core/contracts';
+import { processExists } from '@paxakos/storage-fs/internal';
 
 /**
  * The content of a `claim-N` file, which identifies the process that holds a directory. A field is empty if that process's system did not provide
@@ -48,18 +49,10 @@ function claimIn(text: string): EarlyClaim | undefined {
 async function isRunning({ pid, startTime, boot, pidSpace, host }: EarlyClaim): Promise<boolean> {
   const isSameBoot = boot === (await orEmpty(readFile('/proc/sys/kernel/random/boot_id', 'utf8'))).trim();
   if (host !== hostname() || !isSameBoot || pidSpace !== (await orEmpty(readlink('/proc/self/ns/pid')))) return false;
-  if (startTime === '') return exists(pid);
+  if (startTime === '') return processExists(pid);
   const stat = await orEmpty(readFile(`/proc/${pid}/stat`, 'utf8'));
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return fields[0] !== 'Z' && fields[19] === startTime;
-}
-
-function exists(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as { code?: string }).code !== 'ESRCH';
-  }
 }
 
 /**

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { open, readdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { readdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { InvalidError } from '@paxakos/core/contracts';
-import { giveToOwner, makeDirectory } from '@paxakos/storage-fs/internal';
+import { giveToOwner, makeDirectory, syncDirectory } from '@paxakos/storage-fs/internal';
 
 /** The file that describes the result in a finished folder. It cannot clash with a node's directory, whose name never begins with a dot. */
 const receiptName = '.migration.json';
@@ -95,15 +95,4 @@ function withoutLinks(path: string): Promise<string> {
   return realpath(path).catch(async () =>
     dirname(path) === path ? path : join(await withoutLinks(dirname(path)), basename(path)),
   );
-}
-
-async function syncDirectory(path: string): Promise<void> {
-  // Windows cannot sync a directory.
-  if (process.platform === 'win32') return;
-  const directory = await open(path, 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
 }

@@ -14,6 +14,7 @@ import { isShortage, storageErrors } from './storage-errors.ts';
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { isTestRun } from './directory/test-run.ts';
 export { hasAddressRoom, threadAddressMb } from './files/address-room.ts';
+export { syncDirectory } from './files/node-file-system.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
 export { type ClaimIdentity, deleteClaims, localClaimOf, touchClaims } from './lock/claim-file.ts';
 export { holderOf } from './lock/directory-lock.ts';

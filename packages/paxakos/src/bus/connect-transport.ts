@@ -39,7 +39,7 @@ export async function connectTransport(address: string | URL): Promise<Transport
 async function load(name: string): Promise<object | undefined> {
   if (name === '@paxakos/transport-tcp') return { transportFromUrl };
   // Prefer a transport package that is installed over the copy that is bundled in `paxakos`, because the installed one brings its own client library.
-  return (await loadPackage([name]))?.exports ?? (await loadAdapter(name));
+  return (await loadPackage(name)) ?? (await loadAdapter(name));
 }
 
 /** Returns true if the `transport` option is a bus address, and not a transport. */

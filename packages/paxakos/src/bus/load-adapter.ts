@@ -41,7 +41,7 @@ export async function loadAdapter(transport: string): Promise<object | undefined
   const { version } =
     installedPackage(name, libraryModulePaths) ?? installedPackage(name, applicationModulePaths) ?? {};
   if (version !== undefined && !isInRange(version, range)) throw unfit(version);
-  const exports = (await loadPackage([name]))?.exports;
+  const exports = await loadPackage(name);
   if (exports === undefined)
     throw new TransportError(`${bus} needs the package ${name}, which is not installed: ${adviceFor(driver)}`);
   const adapter = await load();

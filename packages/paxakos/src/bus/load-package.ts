@@ -12,28 +12,19 @@ import { applicationModulePaths, folderOf } from '../packages/installed-packages
 export const installRemedy = (name: string): string =>
   `install ${name} from the same source as paxakos (see docs/packages.md)`;
 
-/** The name of a loaded package, and its exports. */
-interface LoadedPackage {
-  readonly name: string;
-  readonly exports: Readonly<Record<string, unknown>>;
-}
+type PackageExports = Readonly<Record<string, unknown>>;
 
 /**
- * Loads the first package in `names` that is installed, either next to `paxakos` or in the application. Resolves to `undefined` if no
- * package is installed.
+ * Loads a package that is installed next to `paxakos` or in the application. Resolves to its exports, or to `undefined` if it is not installed.
  *
  * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if a package does not load. `cause` is the reason.
  */
-export async function loadPackage(names: readonly string[]): Promise<LoadedPackage | undefined> {
-  for (const name of names) {
-    const exports = (await importFromLibrary(name)) ?? (await importForApplication(name));
-    if (exports !== undefined) return { name, exports };
-  }
-  return undefined;
+export async function loadPackage(name: string): Promise<PackageExports | undefined> {
+  return (await importFromLibrary(name)) ?? (await importForApplication(name));
 }
 
 /** Loads the small entry point `@paxakos/admin/internal/local`, which the tarball of `paxakos` includes. Resolves to `undefined` if it is missing. */
-export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undefined> {
+export async function loadLocalAdmin(): Promise<PackageExports | undefined> {
   try {
     return await import('@paxakos/admin/internal/local');
   } catch (error) {
@@ -42,7 +33,7 @@ export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undef
   }
 }
 
-async function importFromLibrary(name: string): Promise<LoadedPackage['exports'] | undefined> {
+async function importFromLibrary(name: string): Promise<PackageExports | undefined> {
   try {
     // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.
     if (name === '@paxakos/admin') return await import('@paxakos/admin');
@@ -56,7 +47,7 @@ async function importFromLibrary(name: string): Promise<LoadedPackage['exports']
     // biome-ignore-end lint/correctness/noUndeclaredDependencies: only the drivers
     // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
     if ('bun' in process.versions && !name.startsWith('@paxakos/')) return undefined;
-    return (await import(name)) as LoadedPackage['exports'];
+    return (await import(name)) as PackageExports;
   } catch (error) {
     if (isMissing(error, name)) return undefined;
     throw doesNotLoad(name, error);
@@ -67,11 +58,11 @@ async function importFromLibrary(name: string): Promise<LoadedPackage['exports']
  * Imports a package from the application's dependencies. A normal `import` cannot find the package if `paxakos` itself is installed
  * elsewhere, for example globally.
  */
-async function importForApplication(name: string): Promise<LoadedPackage['exports'] | undefined> {
+async function importForApplication(name: string): Promise<PackageExports | undefined> {
   const found = folderOf(name, applicationModulePaths());
   if (found === undefined) return undefined;
   try {
-    return (await import(pathToFileURL(join(found, entryOf(found))).href)) as LoadedPackage['exports'];
+    return (await import(pathToFileURL(join(found, entryOf(found))).href)) as PackageExports;
   } catch (error) {
     throw doesNotLoad(name, error);
   }

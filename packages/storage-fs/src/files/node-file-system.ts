@@ -60,7 +60,7 @@ class NodeFile implements OpenFile {
   }
 }
 
-async function syncDirectory(path: string): Promise<void> {
+export async function syncDirectory(path: string): Promise<void> {
   // On Windows, a directory cannot be synced. The file system journals directory changes instead.
   if (process.platform === 'win32') return;
   const descriptor = await open(path, 'r');
