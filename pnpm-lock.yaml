@@ -168,6 +168,9 @@ catalogs:
     pm2:
       specifier: 7.1.5
       version: 7.1.5
+    porter2:
+      specifier: 2.0.0
+      version: 2.0.0
     preact:
       specifier: 11.3.1
       version: 11.3.1
@@ -2300,6 +2303,9 @@ importers:
       ava:
         specifier: 'catalog:'
         version: 8.6.1(@ava/typescript@7.0.0)(supports-color@8.1.1)
+      porter2:
+        specifier: 'catalog:'
+        version: 2.0.0
       sirv:
         specifier: 'catalog:'
         version: 3.0.2
@@ -6536,6 +6542,9 @@ packages:
     resolution: {integrity: sha512-Sbr4rxAhYBcxFK0iJvJww5IoT/KxsQpmjyT26DQ/xP77kr9sZnPE+hrnpSMzh044Ss5F7+xYg78ilxMihN9HlA==}
     engines: {node: '>=18.0.0'}
     hasBin: true
+
+  porter2@2.0.0:
+    resolution: {integrity: sha512-xPP5MpmapEh5sekPO/6TynotcXfIuLjPwPMybnew68QE2Wmf9+OJ7xuyRZy6VIthS8uh2PQIyq0wOeYgkmA8dA==}
 
   postcss@8.5.35:
     resolution: {integrity: sha512-BcO2AITrmcLMT9E6ePMePF2b8zIO3bDQrwcojnCZFncJ0V5cdITS09TOST7mj1wm/lCCMPmwkYUX3kY5zdLifA==}
@@ -11355,6 +11364,8 @@ snapshots:
       - bufferutil
       - supports-color
       - utf-8-validate
+
+  porter2@2.0.0: {}
 
   postcss@8.5.35:
     dependencies:

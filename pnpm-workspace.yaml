@@ -86,6 +86,7 @@ catalog:
   pino: 10.4.0
   playwright-core: 1.66.1
   pm2: 7.1.5
+  porter2: 2.0.0
   preact: 11.3.1
   prom-client: 15.1.3
   proper-lockfile: 4.1.2

@@ -4,7 +4,7 @@ import { defineConfig } from 'vitepress';
 import { renderLikeGitHub } from '../src/github-markdown.ts';
 import { navigationOf } from '../src/navigation.ts';
 import { readRepository } from '../src/repository.ts';
-import { searchOptions } from '../src/search.ts';
+import { indexOptions } from '../src/search-index.ts';
 import { restaging, stage } from '../src/staging.ts';
 
 const base = `${process.env.PAXAKOS_SITE_BASE ?? ''}/`.replace(/\/+$/, '/');
@@ -39,8 +39,13 @@ export default defineConfig({
     ...navigationOf(repository),
     logo: `/${logo}`,
     outline: [2, 3],
-    search: { provider: 'local', options: searchOptions },
+    search: { provider: 'local', options: indexOptions },
     ...(repository.url && { socialLinks: [{ icon: 'github', link: repository.url }] }),
   },
-  vite: { plugins: [restaging(repository, srcDir)], build: { chunkSizeWarningLimit: 2_000 } },
+  vite: {
+    plugins: [restaging(repository, srcDir)],
+    build: { chunkSizeWarningLimit: 2_000 },
+    // The stemmer is CommonJS, which the development server must convert.
+    optimizeDeps: { include: ['porter2'] },
+  },
 });

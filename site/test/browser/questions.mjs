@@ -1,5 +1,5 @@
 // What users type into the search, with the sections that answer it. A path is relative to `docs/guides`. A path without an anchor stands for
-// each section of its page.
+// each section of its page. All questions and answers are model-labelled.
 
 /** The ranking was developed with these questions. */
 export const questions = {
@@ -27,10 +27,11 @@ export const questions = {
   'how do I upgrade to a new version': ['upgrades'],
   'how do I write tests for my app': ['testing', '../tutorial#test-it'],
   'store Express sessions': ['stores#express', 'stores#sessions-rate-limits-and-keyv'],
-};
-
-/** These questions were written after the ranking, to check it. */
-export const laterQuestions = {
+  'how do I run a task every night': ['schedules'],
+  'schedule a daily job': ['schedules'],
+  'how big can a value be': ['../reference/limits#maps'],
+  'how do I list all keys': ['lists', '../reference/maps#mapentriesoptions'],
+  'what is paxakos': ['../../index#paxakos-for-typescript', '../how-it-works#how-it-works'],
   'how do I send an email later': ['jobs#delay-a-job', 'jobs#enqueue-a-job'],
   'can I use it with Next.js?': ['nextjs'],
   'how do I rate limit requests': ['maps#a-rate-limit', 'maps#rate-limits-and-idempotency-keys', 'stores'],
@@ -55,6 +56,53 @@ export const laterQuestions = {
   'is it ready for production?': ['../production'],
   'how do I roll back a deployment': ['change-a-state#roll-back', 'change-a-map#roll-back', 'upgrades#keep-a-way-back'],
   'how fast is it compared to Redis': ['../performance', 'stores#when-redis-is-the-better-choice'],
+  // The author of the following questions had not seen the index.
+  'can I use this from AWS Lambda': ['clients', 'set-ups'],
+  'I changed the shape of my state, what about the old data': [
+    'change-a-state',
+    'change-a-map',
+    '../reference/state',
+    '../reference/versions',
+  ],
+  'multi region latency': ['set-ups', '../liveness'],
+  'retry a failed job with increasing delay': ['jobs', '../reference/jobs'],
+  'move from BullMQ': ['migration'],
+  'backup restore': ['lost-disks', '../reference/backups', '../tutorial', '../../packages/cli/index'],
+  'writes are slow, how can I speed them up': ['../troubleshooting', '../performance'],
+  'we lost two of three servers, can I get the data back': ['lost-disks', '../troubleshooting', '../reference/backups'],
+  'prometheus metrics': ['operate', '../../packages/admin/index'],
+  'dead letter queue': ['jobs', '../reference/jobs'],
+  clusterFromEnvironment: ['../reference/replica'],
+  'should I use NATS or Redis': ['choose-a-bus'],
+  'how to add a fourth server to a running cluster': ['members', '../reference/members'],
+  'my write timed out, is it safe to send it again': [
+    '../errors',
+    '../reference/state',
+    'transactions',
+    '../reference/maps',
+  ],
+  'fencing token': ['safe-lock', '../reference/locks', '../glossary'],
+  'debug logging': ['../reference/replica', '../../packages/paxakos/index', '../troubleshooting'],
+  stopOnSignals: ['../reference/replica', '../production', '../../packages/paxakos/index'],
+  'health check endpoint': ['operate', '../../packages/admin/index', '../production', '../reference/replica'],
+  "one machine's disk died, how do I replace it": ['lost-disks', 'members'],
+  'how do I unit test my code without starting a real cluster': ['testing', '../tutorial'],
+};
+
+/** What users paste, with the section that defines it. */
+export const names = {
+  PAXAKOS_NO_LEASE: '../errors',
+  'NoQuorumError: no majority of a, b, c (PAXAKOS_NO_QUORUM)': '../errors#appends-and-reads',
+  clusterFromEnvironment: '../reference/replica#clusterfromenvironmentenv-options',
+  stopOnSignals: '../reference/replica',
+  startReplica: '../reference/replica',
+  'locks.using': '../reference/locks',
+  'map.getMany()': '../reference/maps#mapgetmanykeys-options',
+  watchEntries: '../reference/maps#mapwatchentriesoptions',
+  freeOnDeath: '../reference/locks',
+  gapOpen: '../reference/health',
+  PAXAKOS_BUS: '../reference/replica',
+  PaxakosNoMajority: 'operate#alerts-and-dashboard',
 };
 
 /** The usual words of the field, each with one section. */

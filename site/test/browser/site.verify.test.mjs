@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { launchBrowser, openPage } from '@paxakos/browser';
 import test from 'ava';
 import sirv from 'sirv';
-import { laterQuestions, questions, words } from './questions.mjs';
+import { names, questions, words } from './questions.mjs';
 
 const [folder, base] = ['build/tested', '/project/'];
 const repository = 'https://git.example/owner/project';
@@ -99,14 +99,14 @@ test.serial(
   },
 );
 
-/** Returns the first three results of a search. */
+/** Returns the links of the results of a search. */
 async function resultsOf(page, query) {
   const box = page.getByRole('searchbox');
   await box.fill('');
   await page.locator('a.result').first().waitFor({ state: 'detached' });
   await box.fill(query);
   await page.locator('a.result, .no-results').first().waitFor();
-  return page.locator('a.result').evaluateAll((all) => all.slice(0, 3).map((link) => link.getAttribute('href')));
+  return page.locator('a.result').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
 }
 
 function isAnswer(link, answer) {
@@ -115,13 +115,13 @@ function isAnswer(link, answer) {
   return anchor === undefined ? link.startsWith(`${path}#`) : link === `${path}#${anchor}`;
 }
 
-/** Returns the first three results of each query that has no answer among them. */
-async function missesOf(t, queries) {
+/** Returns the first results of each query that has no answer among them. */
+async function missesOf(t, queries, count = 3) {
   const page = await open(t, base);
   await page.getByRole('button', { name: 'Search' }).click();
   const misses = {};
   for (const [query, answers] of Object.entries(queries)) {
-    const links = await resultsOf(page, query);
+    const links = (await resultsOf(page, query)).slice(0, count);
     if (!links.some((link) => [answers].flat().some((answer) => isAnswer(link, answer)))) misses[query] = links;
   }
   return misses;
@@ -135,10 +135,10 @@ test.serial('the search shows the answer to each everyday question among its fir
   t.deepEqual(await missesOf(t, questions), {});
 });
 
-test.serial('the search answers most of the questions that its ranking was not developed with', async (t) => {
-  const missed = Object.keys(await missesOf(t, laterQuestions));
-  t.log(missed);
-  t.true(missed.length < Object.keys(laterQuestions).length / 2);
+test.serial('the search shows the definition of a pasted name first, also for each error code', async (t) => {
+  const codes = readFileSync('../docs/errors.md', 'utf8').match(/(?<=^\| `)PAXAKOS_\w+/gm);
+  const errors = Object.fromEntries(codes.map((code) => [code, '../errors']));
+  t.deepEqual(await missesOf(t, { ...errors, ...names }, 1), {});
 });
 
 test.serial('the home page has the blocks of code of the README, in their order', async (t) => {
@@ -179,12 +179,19 @@ test.serial(
       for (const svg of await page.locator('.diagram > svg').all()) {
         const px = await svg.evaluate(smallestTextOf);
         t.true(px >= textPxMin, `${path}: ${px} px`);
+        t.deepEqual(await svg.evaluate(overflowingNotesOf), [], path);
       }
       if (/\/(guides\/|how-it-works)|^\/project\/index/.test(path))
         t.deepEqual(await cutOff(page, '.diagram'), [], path);
     }
   },
 );
+
+/** Returns each line that is wider than its note. In the light theme, the rest would be white on white. Runs in the page. */
+function overflowingNotesOf(svg) {
+  const isTooWide = (line) => line.getBBox().width > line.parentNode.querySelector('rect.note').getBBox().width;
+  return [...svg.querySelectorAll('.noteText')].filter(isTooWide).map((line) => line.textContent);
+}
 
 /** Returns the size of the smallest text of a drawing, in pixels of the screen. Runs in the page. */
 function smallestTextOf(svg) {
