@@ -7,6 +7,8 @@ export interface EnclosingRun {
   /** The key under which the job is stored. */
   readonly id: string;
   readonly token: number;
+  /** The `origin` that the job gets if this run plans it again. */
+  readonly origin: number;
   /**
    * `'over'` once the run has ended its own job, by `cancel` or by succeeding. `'cancelled'` once the run knows that somebody else has ended the
    * job.

@@ -265,7 +265,7 @@ test('golden: the formats of version 11', (t) => {
   const none = { conditions: [], operations: [] };
   const planned: MapOperation[] = [];
   const rules = { validData: (_: string, data: unknown) => data, trace: () => undefined };
-  const origin = { tokenOf: () => undefined, clock: { wallNow: () => 5 } as never, rules };
+  const origin = { runOf: () => undefined, clock: { wallNow: () => 5 } as never, rules };
   const { plan } = jobPlanner((operation) => planned.push(operation) > 0, origin);
   plan('mail', 'a', { group: 'g', data: 1 });
   plan('mail', 'b');

@@ -199,6 +199,7 @@ export class JobAttempt {
     const own: OwnRun = {
       id: this.#id,
       token,
+      origin: head.origin ?? this.#plan,
       state: 'planned',
       replan: (value, signal) => this.#replan(own, known, value, signal),
     };

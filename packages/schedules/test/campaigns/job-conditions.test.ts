@@ -77,3 +77,30 @@ test('plan names a bad if', async (t) => {
   for (const value of [undefined, 'present', 1])
     await t.throwsAsync(api.plan('mail', 'a', { if: value } as object), { message: /plan\.if.*pass 'absent'/ });
 });
+
+for (const kind of kinds)
+  for (const pauseMs of [0, 1_000])
+    test(`H133 on ${kind}: unlessPlannedAfter ends a job that plans itself again after ${pauseMs} ms, but spares another plan`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const { api, clock, workers } = cluster;
+      const { schedules } = cluster.worker(workers[0]);
+      const job = ({ scheduledAt }: { scheduledAt: Date }) =>
+        schedules.plan('mail', 'a', { at: new Date(Number(scheduledAt) + pauseMs) });
+      void cluster.handle(workers[0], { jobMs: 1, job });
+      const versionNow = async (): Promise<number> => Number((await clock.run(api.job('mail', 'a')))?.version);
+      async function cancelLater(unlessPlannedAfter: number): Promise<boolean> {
+        await clock.pass(3 * pauseMs + 100);
+        t.true((await versionNow()) > unlessPlannedAfter);
+        return clock.run(cluster.worker(workers[1]).schedules.cancel('mail', 'a', { unlessPlannedAfter }));
+      }
+      await cluster.plan('a');
+      const first = await versionNow();
+      await clock.run(api.cancel('mail', 'a'));
+      await clock.pass(1_000);
+      await cluster.plan('a');
+      t.false(await cancelLater(first));
+      t.true(await cancelLater(await versionNow()));
+      await clock.pass(3_000);
+      t.deepEqual(await cluster.jobs(), []);
+      await t.throwsAsync(api.cancel('mail', 'a', { unlessPlannedAfter: 0 }), { code: 'PAXAKOS_INVALID' });
+    });

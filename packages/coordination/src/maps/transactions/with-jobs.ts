@@ -43,7 +43,7 @@ export function runWithJobs<Result>(
       if (isWritten && operation.value === undefined) ended.push(run);
       return isWritten;
     };
-    return fn(maps, jobPlanner(change, { clock, rules, tokenOf: (id) => runOf(id)?.token }));
+    return fn(maps, jobPlanner(change, { clock, rules, runOf }));
   };
   return transact(body).then((result) => {
     for (const run of ended) run.state = 'over';

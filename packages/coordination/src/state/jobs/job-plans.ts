@@ -86,6 +86,8 @@ export interface JobPlan {
   readonly at?: number | undefined;
   /** The token of the run that has planned its own key again. That run is not aborted. */
   readonly by?: number | undefined;
+  /** Exists with `by`: the version of the last job with this key that was not planned by its own handler. */
+  readonly origin?: number | undefined;
   /** The span that has planned the job, as a W3C `traceparent`. Only a process with `tracing` sets it. */
   readonly trace?: string | undefined;
   /** Set once the job has failed for good. */
@@ -116,12 +118,15 @@ export function checkedJobName(what: string, name: unknown): string {
   throw new InvalidError(what, name, 'pass a well-formed string of 1 to 512 characters');
 }
 
+/** The run of a job whose handler plans its own key again. */
+type PlanningRun = { readonly token: number; readonly origin: number };
+
 /** Where a plan comes from. The handler of a member module has no origin, because it must be deterministic. */
 export interface PlanOrigin {
   /** Gives a job with a group its `plannedAt`. */
   readonly clock: Clock;
-  /** Returns the token of a job's run if the plan comes from that run. */
-  tokenOf(id: string): number | undefined;
+  /** Returns the run of a job if the plan comes from that run. */
+  runOf(id: string): PlanningRun | undefined;
   readonly rules: PlanRules;
 }
 
@@ -144,7 +149,7 @@ export function jobPlanner(
 ): TransactionPlanner {
   const plan = (kind: string, key: string, options: PlanOptions = {}): boolean | undefined => {
     const id = jobIdOf('plan', kind, key);
-    const head = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock, origin?.rules.trace());
+    const head = checkedPlan(options, origin?.runOf(id), [], origin?.clock, origin?.rules.trace());
     const data = origin === undefined ? options.data : origin.rules.validData(kind, options.data);
     const isStored = write({ map: jobsMap, key: id, value: encode(head, data, kind) }, options.if === 'absent');
     return options.if && isStored;
@@ -164,7 +169,7 @@ export function failedPlan(kind: string, key: string, error: string): MapOperati
 /** Returns the head of a new job. Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
 export function checkedPlan(
   options: PlanOptions,
-  by: number | undefined,
+  run: PlanningRun | undefined,
   others: readonly string[] = [],
   clock?: Clock,
   trace?: string,
@@ -189,9 +194,10 @@ export function checkedPlan(
   // A handler has no clock, and its stored entries must keep their effect. So the worker refuses such a date of a handler's job.
   const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at, now);
   if (refusal !== undefined) throw refusal;
+  const { token: by, origin } = run ?? {};
   // The order of the fields must stay, because all members must store the same bytes for the job of a handler.
-  if (group === undefined) return { format: 1, at, by, trace };
-  return { format: 2, group, plannedAt: now, at, by, trace };
+  if (group === undefined) return { format: 1, at, by, origin, trace };
+  return { format: 2, group, plannedAt: now, at, by, origin, trace };
 }
 
 /** Returns the value of a new job. Throws an `InvalidError` if the data is no plain JSON, or too large. */
