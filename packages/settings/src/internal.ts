@@ -6,5 +6,6 @@ export { unlistedNode } from './bus-address.ts';
 export { hostText, isLoopback } from './host.ts';
 export { jsonLossIn } from './json-losses.ts';
 export { strayQuotesRemedy } from './login.ts';
+export { memberChecksumOf, replicaIdPattern } from './replica-id.ts';
 export { shellCommand, shellWord } from './shell-word.ts';
 export { plusRemedy, showPath } from './show-path.ts';

@@ -201,7 +201,7 @@ export class ReplicaRun implements Candidate {
         const connected = await connect({
           ...(cluster !== undefined && { cluster }),
           ...client,
-          id: newReplicaId(),
+          id: newReplicaId(id),
           members: [id],
           transport: tcpTransport({ addressOf: (node) => (isReplica(node) ? undefined : socket.address) }),
           localMember,

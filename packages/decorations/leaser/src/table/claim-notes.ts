@@ -38,7 +38,7 @@ export function wallMsOf(clock: Clock): number {
   return Math.floor(clock.wallNow?.() ?? clock.now());
 }
 
-function notesIn(id: string, holder: string): { readonly label?: string; readonly at?: number } {
+export function notesIn(id: string, holder: string): { readonly label?: string; readonly at?: number } {
   const [, label, at] = /^\/[^/]*\/\d+~([^~\p{Cc}]+)~(\d{0,15})/u.exec(id.slice(holder.length)) ?? [];
   if (label === undefined) return {};
   return { label: label.replace(/%(?:25|2f|7e)/g, decodeURIComponent), ...(at && { at: Number(at) }) };
