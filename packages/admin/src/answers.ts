@@ -305,6 +305,8 @@ export interface ImportNotes {
 export interface MapCheckImportAnswer extends ImportNotes {
   /** An item for each line that is neither empty nor expired. */
   readonly keys: readonly CheckedLine[];
+  /** Exists if the node cannot check the values, so that the import needs `force`. */
+  readonly needsForce?: true;
 }
 
 export interface MapImportAnswer extends ImportNotes {
@@ -344,6 +346,8 @@ export interface MapSetAnswer {
 export interface MapCheckSetAnswer {
   /** True if the schema of the map would store another value than the given one. */
   readonly isChanged: boolean;
+  /** False if the node knows neither the schema of the map, nor that the map has none. */
+  readonly isChecked: boolean;
   readonly value: unknown;
 }
 
@@ -373,6 +377,8 @@ export interface Overview {
   readonly maps?: MapSummaries | null;
   /** The latest first. */
   readonly recentProblems: readonly RecentProblem[];
+  /** The labels of the replicas and clients with a generated id that have recently held a lock or run a job, by that id. */
+  readonly labels: Readonly<Record<NodeId, string | undefined>>;
   /** True if the request had the token. */
   readonly showsValues: boolean;
   /** The time on the clock of the answering node, as an ISO 8601 string. */

@@ -71,6 +71,8 @@ export interface MapSetRequest extends Omit<MapDeleteRequest, 'if'> {
   readonly if?: number | 'absent';
   readonly ttlMs?: number;
   readonly keepTtl?: boolean;
+  /** Stores the value even if the node does not know the schema of the map. */
+  readonly force?: boolean;
 }
 
 export type MapCheckSetRequest = Pick<MapSetRequest, 'map' | 'key' | 'value'>;
@@ -82,8 +84,7 @@ export interface MapDeletePrefixRequest {
 }
 
 /** The body of `/api/map/import` and `/api/map/check-import`. */
-export interface MapImportRequest {
-  readonly map: string;
+export interface MapImportRequest extends Pick<MapSetRequest, 'map' | 'force'> {
   /** Up to 1,024 lines of an export. */
   readonly lines: readonly string[];
   /**
@@ -109,6 +110,8 @@ export interface JobChangeRequest {
   readonly key: string;
   /** The version that the job must have. */
   readonly if?: number;
+  /** For `/api/jobs/cancel`: spares the job if anyone but its own handler has planned or retried it after it had this version. */
+  readonly unlessPlannedAfter?: number;
   /** For `/api/jobs/cancel`: the job must be in this state. */
   readonly state?: 'waiting' | 'running' | 'failed';
 }

@@ -7,7 +7,10 @@ import { defineInternalDecoration, type InternalHost } from '@paxakos/core/inter
 import { memoryNetwork } from '@paxakos/core/memory';
 import { realTime } from '@paxakos/core/plugin-kit';
 import type { DefinedMember } from './member/member-definition.ts';
+import { type DeclaredMaps, declaredMapsOf, takesAnyValue } from './member/service-parts.ts';
 import { type AnyOptions, startMember } from './preset/start-node.ts';
+
+export { notedMaps } from './member/service-parts.ts';
 
 /** The options of `startStandIn`. */
 export interface StandInOptions {
@@ -18,6 +21,8 @@ export interface StandInOptions {
   readonly hasBackup: boolean;
   /** The member definition. Without one, the application's state stays frozen, and the member stops before the first application entry. */
   readonly member: DefinedMember | undefined;
+  /** The result of `notedMaps`. */
+  readonly maps: DeclaredMaps | null;
   /** The highest version of each format that the member may switch to. Any other format stays at its stored version. */
   readonly formats: Readonly<Record<string, number>>;
   /** The admin decoration, which serves the routes that the command line calls. */
@@ -63,13 +68,14 @@ const frozenState = (frozen?: unknown): AnyState => ({ entryTypes: [], apply: ()
  * This decoration's name makes the admin routes also serve maps that the member module does not declare. That is needed because the stopped service
  * may have added such maps in its options.
  */
-const sharedMember = defineInternalDecoration()({
-  name: 'sharedMember',
-  install(host): object {
-    memberClocksOf(host).isAlone = true;
-    return {};
-  },
-});
+const sharedMember = (noted: DeclaredMaps | null, ofModule: DeclaredMaps): object =>
+  defineInternalDecoration()({
+    name: 'sharedMember',
+    install(host): object {
+      memberClocksOf(host).isAlone = true;
+      return { takesAnyValue: (map: string) => noted === null || takesAnyValue([noted, ofModule], map) };
+    },
+  });
 
 /**
  * Starts a member on the directory of a stopped service. Resolves once the member has applied all entries that it can know to be
@@ -130,7 +136,7 @@ async function until(isOver: () => boolean): Promise<void> {
   while (!isOver()) await new Promise<void>((resolve) => realTime.setTimeout(resolve, pollMs));
 }
 
-function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {
+function nodeOptions({ id, cluster, storage, hasBackup, member, maps, formats }: StandInOptions): AnyOptions {
   const service = {
     name: 'the stopped service',
     reads: (format: string): number => formats[format] ?? 1,
@@ -151,7 +157,7 @@ function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: Stand
     presence: true,
     maps: {},
     features: { clients: false, verify: false },
-    decorations: [sharedMember],
+    decorations: [sharedMember(maps, declaredMapsOf(member?.maps))],
     // This flag disables the migration of the state to a new version, and the announcements that lead to it.
     flags: (member?.version ?? 1) > 1 ? { memberVersion: false } : {},
     ...(member === undefined

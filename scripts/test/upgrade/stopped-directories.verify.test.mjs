@@ -45,7 +45,7 @@ for (const ending of ['kill', 'stop'])
     writeFileSync(join(home, 'sole.mjs'), sole);
     const run = runnerIn(t, home);
     await run('sole.mjs', ending);
-    await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
+    await run(cli, 'map', 'set', 'm', 'k', 'good', '--yes', '--data', 'sole');
     t.regex(await run('sole.mjs', ending), /^"good"$/m);
   });
 
@@ -65,8 +65,9 @@ for (const { name, folder, path } of releasesWith('data.tar.br'))
         /"list"/,
       );
       t.deepEqual(filesIn(join(cwd, 'b')), before);
-      if (existsSync(join(cwd, 'machine'))) await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'machine');
+      if (existsSync(join(cwd, 'machine')))
+        await run(cli, 'map', 'set', 'repairs', 'k', '1', '--yes', '--data', 'machine');
       if (existsSync(join(cwd, 'hall')))
-        await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'hall', '--member', 'hall.mjs');
+        await run(cli, 'map', 'set', 'repairs', 'k', '1', '--yes', '--data', 'hall', '--member', 'hall.mjs');
       t.regex(await run('../data-program.mjs', 'open'), /^all data is there$/m);
     });

@@ -29,9 +29,16 @@ export type AdminNeeds = {
   readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
-  /** Present only if `startReplica` runs this node. */
-  readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
+  readonly sharedMember: Need<SharedMember, true>;
 };
+
+/** Present only if `startReplica` runs this node, or a command on the directory of a stopped service. */
+interface SharedMember {
+  readonly hasBus?: boolean;
+  processes?(): readonly ProcessStatus[];
+  /** Returns true if the processes of the directory are known to give this map no schema. */
+  takesAnyValue?(map: string): boolean;
+}
 
 type AdminHost = InternalHost<AdminNeeds>;
 

@@ -29,6 +29,7 @@ const loggedFields = [
   'prefix',
   'state',
   'if',
+  'unlessPlannedAfter',
   'token',
   'force',
 ];

@@ -99,6 +99,7 @@ h2:focus-visible { outline: none; }
 #jobs:has(.buttons) th:last-child { width: 110px; }
 tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color-mix(in srgb, var(--page) 60%, var(--card)); }
 .holder { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 10px; padding-block: 2px; font-weight: 400; }
+td form { display: flex; max-width: 280px; margin-bottom: 4px; }
 #view .title h2 { font-size: 18px; }
 #view .title .buttons { margin-left: auto; }
 .bar { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px 16px; padding: 4px 18px 12px; }

@@ -92,12 +92,14 @@ const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = chang
   method: 'POST',
   path: `/api/jobs/${verb}`,
   access: 'token',
-  fields: change === 'cancel' ? ['kind', 'key', 'if', 'state'] : ['kind', 'key', 'if'],
+  fields: change === 'cancel' ? ['kind', 'key', 'if', 'state', 'unlessPlannedAfter'] : ['kind', 'key', 'if'],
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
     const schedules = await schedulesOf(call);
-    return { isChanged: await schedules[change](kind, key, { ...fields.some('if', 'state'), signal }) };
+    return {
+      isChanged: await schedules[change](kind, key, { ...fields.some('if', 'state', 'unlessPlannedAfter'), signal }),
+    };
   },
 });
 

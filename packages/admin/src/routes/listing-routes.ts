@@ -1,4 +1,4 @@
-import { eachGroupIn, locksIn, reservedNames } from '@paxakos/coordination/internal';
+import { eachGroupIn, leasesIn, locksIn, reservedNames } from '@paxakos/coordination/internal';
 import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -73,6 +73,12 @@ async function presenceOf(
   return { groups: items, hasMore, isStale };
 }
 
+/** Any other id, such as that of a member, survives a restart. So its latest label need not be that of an earlier run. */
+const generatedId = /^(replica-\d+|client)-[0-9a-f]{16}$/;
+
+const labelsIn = (state: unknown): Overview['labels'] =>
+  Object.fromEntries([...leasesIn(state).labels()].filter(([id]) => generatedId.test(id)));
+
 async function overview(call: Call): Promise<Overview> {
   const { hasToken, node, signal } = call;
   const { clock, clusterName, uses } = node.host;
@@ -102,6 +108,7 @@ async function overview(call: Call): Promise<Overview> {
     presence: await partOf('presence', () => presenceOf(call, ranges.presence, isStale)),
     ...(uses.maps && { maps: await mapSummaries(call, ranges.maps, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
+    labels: (await partOf('locks', () => stale(call, labelsIn))) ?? {},
     showsValues: hasToken,
     now: new Date(clock.wallNow?.() ?? Date.now()).toISOString(),
   };

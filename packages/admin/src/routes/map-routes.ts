@@ -21,7 +21,7 @@ import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { keepAlive } from './keep-alive.ts';
 import { rangeFields, rangeIn } from './listing-routes.ts';
-import { mapNamed, namesOf } from './usable-maps.ts';
+import { canCheck, mapNamed, namesOf, writtenMap } from './usable-maps.ts';
 
 export const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
@@ -77,7 +77,8 @@ async function watch(call: Call): Promise<void> {
 
 async function set(call: Call): Promise<MapSetAnswer> {
   const { fields, node, signal } = call;
-  const [map, key] = [mapIn(call), fields.text('key')];
+  const map = writtenMap(call);
+  const key = fields.text('key');
   await node.demandMajority(signal);
   const isPermanent = fields.any('ttlMs') === undefined && fields.any('keepTtl') !== true;
   const former = isPermanent ? await map.getExpiry(key, { signal }) : undefined;
@@ -94,7 +95,7 @@ async function checkSet(call: Call): Promise<MapCheckSetAnswer> {
   const given = call.fields.any('value');
   const { output } = await trySet(operatedMap(mapIn(call)), call.fields.text('key'), given);
   const value = output === undefined ? given : output();
-  return { isChanged: !isDeepStrictEqual(value, given), value };
+  return { isChanged: !isDeepStrictEqual(value, given), isChecked: canCheck(call, call.fields.text('map')), value };
 }
 
 async function remove(call: Call): Promise<object> {
@@ -159,7 +160,7 @@ export const mapRoutes: readonly Route[] = [
     method: 'POST',
     path: '/api/map/set',
     access: 'token',
-    fields: ['map', 'key', 'value', 'if', 'ttlMs', 'keepTtl'],
+    fields: ['map', 'key', 'value', 'if', 'ttlMs', 'keepTtl', 'force'],
     answer: set,
   },
   { method: 'POST', path: '/api/map/check-set', access: 'token', fields: ['map', 'key', 'value'], answer: checkSet },

@@ -17,6 +17,7 @@ import { type KeyLine, keyLineOf, lineOf } from './key-lines.ts';
 import { lineError } from './line-errors.ts';
 import { remainingMsOf } from './line-expiry.ts';
 import { mapIn, readOptions, trySet } from './map-routes.ts';
+import { needsForce, writtenMap } from './usable-maps.ts';
 
 /** The maximum number of lines in one import request. Their changes fit into one log entry. */
 const linesMax = 1_024;
@@ -93,11 +94,12 @@ async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
     return { line, key, isNew, addedBytes, isChanged: true, ...(!contains(stored, value) && { isConverted: true }) };
   };
   const { results, ...notes } = await eachLine(call, check);
-  return { keys: results, ...notes };
+  return { keys: results, ...notes, ...(needsForce(call, call.fields.text('map')) && { needsForce: true }) };
 }
 
 async function importLines(call: Call): Promise<MapImportAnswer> {
-  const [map, { signal }] = [mapIn(call), call];
+  const map = writtenMap(call);
+  const { signal } = call;
   const condition = call.fields.flag('keepExisting') ? ({ if: 'absent' } as const) : {};
   const counts = { setCount: 0, keptCount: 0 };
   const set = async ({ key, value }: KeyLine, ttlMs: number | undefined): Promise<void> => {
@@ -121,7 +123,7 @@ async function importLines(call: Call): Promise<MapImportAnswer> {
 const importing = {
   method: 'POST',
   access: 'token',
-  fields: ['map', 'lines', 'firstLine', 'keepExisting', 'restartTtl'],
+  fields: ['map', 'lines', 'firstLine', 'keepExisting', 'restartTtl', 'force'],
   bodyMibMax: 9,
 } as const;
 

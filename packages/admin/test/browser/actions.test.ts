@@ -113,8 +113,8 @@ test.serial('page: lists jobs by state and in pages, and retries, cancels and pa
   for (const action of ['pause', 'resume']) await logged(`jobs ${action} (kind "${kind}"): done`);
   await logged(`jobs retry (kind "${kind}", key "${key}", if `);
   t.regex(log(), /jobs retry \(.*, if \d+\): done \(isChanged true\)/);
-  await logged(`jobs cancel (kind "${kind}", key "order-1030", state "failed", if `);
-  t.regex(log(), /"order-1030", state "failed", if \d+\): done/);
+  await logged(`jobs cancel (kind "${kind}", key "order-1030", unlessPlannedAfter `);
+  t.regex(log(), /"order-1030", unlessPlannedAfter \d+\): done/);
   await logged(`jobs retry-all (kind "${kind}"): done (count 58)`);
   t.deepEqual(problems(), []);
 });

@@ -9,7 +9,6 @@ import { showPath } from '@paxakos/settings/internal';
 import { commandErrorOf, UsageError } from '../command-error.ts';
 import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
 import type { StoppedMember } from '../stopped/stopped-member.ts';
-import { say } from '../terminal/output.ts';
 import { exitSoon } from '../terminal/standard-streams.ts';
 import { checkOfReplicas, connectToHost, NoHostError } from './directory-socket.ts';
 
@@ -21,11 +20,6 @@ interface Request {
 }
 
 const retryMs = 50;
-/**
- * The routes whose values a running service checks against the schemas of its maps. If the service is stopped, the schemas are known only with
- * `--member`, so without that option these routes print a warning.
- */
-const checkedPaths: readonly string[] = ['/api/map/set', '/api/map/check-import'];
 
 /** The access to each `--data` directory, by path. It is cached, because a command may connect several times, but must open a directory only once. */
 const accesses = new Map<string, DirectoryAccess>();
@@ -47,7 +41,6 @@ export class DirectoryAccess {
   readonly memberFile: string | undefined;
   readonly #acceptsStale: boolean;
   #stopped: StoppedMember | undefined;
-  #hasWarned = false;
   /** The last call of `#choose`. Each request waits for it before its own call, so that concurrent requests open the directory only once. */
   #choosing: Promise<unknown> = Promise.resolve();
 
@@ -113,15 +106,6 @@ export class DirectoryAccess {
         await sleep(retryMs);
       }
     }
-    if (this.memberFile === undefined && checkedPaths.includes(request.path)) this.#warnOfSchemas();
     return this.#stopped.connect(request.path);
-  }
-
-  #warnOfSchemas(): void {
-    if (this.#hasWarned) return;
-    this.#hasWarned = true;
-    say(
-      'warning: the service is stopped, so nothing checks the values or the name of the map. For that, pass --member FILE with a module that exports defineMember({ maps })',
-    );
   }
 }

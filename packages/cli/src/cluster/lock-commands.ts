@@ -115,7 +115,7 @@ async function revokeLock(
     token === undefined && given.yes !== true && process.stdin.isTTY ? await holdersOf(client, name) : undefined;
   if (shown?.length === 0) throw notFound(`${name} has no holder`);
   await confirm(given, [
-    `${token === undefined ? `The holders of ${name} are` : `The holder of ${name} with the token ${token} is`} told to stop, and the work may remain half done. The next waiter gets the lock.`,
+    `${token === undefined ? `The holders of ${name} are` : `The holder of ${name} with the token ${token} is`} told to stop, and the work may remain half done. ${token === undefined ? 'The next waiter gets the lock' : 'Other holders keep the lock, and a waiter gets it only if its limit permits'}.`,
     ...(shown ?? []).map((holder) => `${holder.label} holds it with the token ${holder.token}.`),
   ]);
   const asked = revokeEach(client, name, shown?.map((holder) => holder.token) ?? [token]);

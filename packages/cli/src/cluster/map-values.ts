@@ -88,3 +88,9 @@ export function valueIn(text: string): unknown {
     throw new UsageError(`${showText(text)} becomes the number ${value}: write ${value}, or pass --text to keep it`);
   return value;
 }
+
+/** Returns the warning before values are stored in a map whose schema the member does not know. */
+export const uncheckedWarning = (map: string): readonly string[] => [
+  `The member does not know the schema of the map ${showText(map)}, so your program may read a wrong value.`,
+  'To have values checked, declare the map in each process that can host. If the service is stopped, pass --member FILE with a module that exports defineMember({ maps }).',
+];

@@ -12,7 +12,10 @@ import {
 } from './connection.ts';
 
 const controls = {
-  trigger: { description: 'Requests an additional run', done: (name: string) => `a run of ${name} is requested` },
+  trigger: {
+    description: 'Requests a run; requests that wait together cause one',
+    done: (name: string) => `a run of ${name} is requested`,
+  },
   pause: {
     description: 'Stops the ticks in all processes, until resume',
     done: (name: string) => `${name} is paused. A run in progress goes on`,

@@ -4,7 +4,7 @@ import { localAdmin } from '@paxakos/admin/internal/local';
 import { isPaxakosError } from '@paxakos/core';
 import { openStopped, touchClaims } from '@paxakos/storage-fs/internal';
 import { type DefinedMember, loadMember } from 'paxakos';
-import { startStandIn } from 'paxakos/internal/stand-in';
+import { notedMaps, startStandIn } from 'paxakos/internal/stand-in';
 import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
 import { isOfReplicas } from '../cluster/directory-socket.ts';
 import { CommandError, exitCodes } from '../command-error.ts';
@@ -93,7 +93,8 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     // Check the codec only for the entries after the snapshot. If another codec has written the snapshot, loading the snapshot fails anyway.
     const replayed = { from: (snapshot?.round ?? 0) + 1, to: Number.MAX_SAFE_INTEGER };
     const unreadable = declared ? undefined : await unreadableEntryIn(stopped.storage.read(replayed), member?.codec);
-    const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
+    const maps = await notedMaps(stopped.storage);
+    const standIn = await startStandIn({ ...owner, storage, hasBackup, member, maps, formats, admin: localAdmin() });
     const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
     loaded = { ...standIn, ...facts, hasModule: member !== undefined };
     if (standIn.node.clusterId === undefined) throw noCluster(directory);

@@ -18,7 +18,8 @@ export function addConfirmation(command: Command): void {
 export async function confirm({ yes }: ConfirmArguments, danger: readonly string[]): Promise<void> {
   for (const line of danger) say(line);
   if (yes === true) return;
-  if (!process.stdin.isTTY) throw new UsageError('nothing was changed: without a terminal, confirm with --yes');
+  if (!process.stdin.isTTY || process.stdin.readableEnded)
+    throw new UsageError('nothing was changed: without a terminal, confirm with --yes');
   process.stderr.write('Type yes to go on: ');
   const lines = createInterface({ input: process.stdin, terminal: false });
   const { value } = (await lines[Symbol.asyncIterator]().next()) as { readonly value?: string };

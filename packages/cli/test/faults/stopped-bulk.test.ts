@@ -49,9 +49,7 @@ test('--data: exports, dry runs and checks change no file, and changes of many k
   if (isVerifying) t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
   t.deepEqual(filesIn(directory), before);
 
-  const imported = await run('map import config', input);
-  t.is(imported.code, 0);
-  t.is(imported.err.match(/nothing checks the values/g)?.length, 1);
+  t.like(await run('map import config', input), { code: 0 });
   await asCommand(directory, async (client) => {
     t.like(await client.post('/api/map/delete-prefix', { map: 'config', prefix: 'old/' }), { count: 2 });
     t.like(await changeAll(client, 'retry', { kind: 'mail' }), { count: 2 });

@@ -15,21 +15,51 @@ export const partNames = {
 
 export type ServicePart = keyof typeof partNames;
 
+/** The maps that a process declares, each with true if it has a schema. */
+export type DeclaredMaps = Readonly<Record<string, boolean>>;
+
 /** What a process would bring to the member. */
 export interface Equipment {
   readonly parts: readonly ServicePart[];
   readonly hasMember: boolean;
   /** True if the option `maps` has a schema. */
   readonly hasSchemas: boolean;
+  /** Absent in a process without maps, and in one of 0.11. */
+  readonly maps?: DeclaredMaps | undefined;
 }
 
 /** The note in which a storage lists the parts of its latest member. */
 const noteName = 'service';
+/** One item of that note has the member's `DeclaredMaps` in base64, or `null` if it takes any map. Release 0.11 ignores and drops the item. */
+const mapsMark = 'maps:';
 
 export const isAuthorize = (part: ServicePart): boolean => part === 'authorize' || part === 'authorizeOption';
 
-const hasSchema = (maps: object | undefined): boolean =>
-  Object.values(maps ?? {}).some((map) => '~standard' in Object(map));
+export const declaredMapsOf = (maps: object | undefined): DeclaredMaps =>
+  Object.fromEntries(Object.entries(maps ?? {}).map(([name, map]) => [name, '~standard' in Object(map)]));
+
+const hasSchema = (maps: object | undefined): boolean => Object.values(declaredMapsOf(maps)).includes(true);
+
+/** Returns true if one of these processes declares the map, and none of them gives it a schema. */
+export function takesAnyValue(processes: readonly (DeclaredMaps | undefined)[], map: string): boolean {
+  const schemas = processes.map((maps) => maps?.[map]);
+  return schemas.includes(false) && !schemas.includes(true);
+}
+
+const readItems = async (storage: Storage): Promise<readonly string[]> =>
+  new TextDecoder().decode(await storage.readNote?.(noteName)).split(',');
+
+/** Resolves to the maps that the latest member of a storage has declared, or to `null` if that member took any map, as `paxakos serve` does. */
+export async function notedMaps(storage: Storage): Promise<DeclaredMaps | null> {
+  const item = (await readItems(storage)).find((each) => each.startsWith(mapsMark));
+  return item === undefined ? {} : JSON.parse(Buffer.from(item.slice(mapsMark.length), 'base64').toString());
+}
+
+function mapsItemsOf({ maps }: Equipment, isReplica: boolean): readonly string[] {
+  if (maps === undefined) return [];
+  const takesAnyMap = !isReplica && Object.keys(maps).length === 0;
+  return [mapsMark + Buffer.from(JSON.stringify(takesAnyMap ? null : maps)).toBase64()];
+}
 
 export function equipmentOf(
   member: DefinedMember | undefined,
@@ -41,7 +71,8 @@ export function equipmentOf(
   else if (clientsOf(features)?.authorize !== undefined) parts.push('authorizeOption');
   if (member?.state !== undefined) parts.push('state');
   if (hasSchema(member?.maps)) parts.push('schemas');
-  return { parts, hasMember: member !== undefined, hasSchemas: hasSchema(maps) };
+  const declared = (maps ?? member?.maps) && declaredMapsOf({ ...maps, ...member?.maps });
+  return { parts, hasMember: member !== undefined, hasSchemas: hasSchema(maps), maps: declared };
 }
 
 /**
@@ -86,12 +117,12 @@ export function keepingParts<Clients extends Decoration<string, object, Needs>>(
 ): Clients {
   if (!storage) return clients;
   const install: Clients['install'] = async (host) => {
-    const noted = new TextDecoder().decode(await storage.readNote?.(noteName));
-    const lost = lostPartOf(own, noted.split(',') as ServicePart[], isReplica);
+    const noted = await readItems(storage);
+    const lost = lostPartOf(own, noted as ServicePart[], isReplica);
     if (lost !== undefined) throw lostPartError(lost, isReplica);
-    const text = own.parts.join(',');
+    const text = [...own.parts, ...mapsItemsOf(own, isReplica)].join();
     const remember = async (): Promise<void> => storage.writeNote?.(noteName, new TextEncoder().encode(text));
-    if (text !== noted)
+    if (text !== noted.join())
       host.onEvent('init', () => void remember().catch((error) => host.reportError('writeNote', error)));
     return await clients.install(host);
   };

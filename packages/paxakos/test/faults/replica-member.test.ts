@@ -207,18 +207,25 @@ test('startReplica: an operator cannot set a value that the schema refuses, or m
   const limits = schemaOf<number>((value) => typeof value === 'number');
   const replica = await start(t, storage, { member: bank, maps: { limits }, admin });
   const other = await start(t, storage, { maps: { flags: true }, canHost: false });
-  const set = async (map: string, value: unknown): Promise<number> => {
+  const set = async (map: string, value: unknown, force = false): Promise<number> => {
     const headers = { authorization: 'Bearer secret', 'content-type': 'application/json' };
-    const body = JSON.stringify({ map, key: 'limit', value });
+    const body = JSON.stringify({ map, key: 'limit', value, force });
     return (await fetch(new URL('api/map/set', replica.admin.url), { method: 'POST', headers, body })).status;
   };
   for (const map of ['config', 'limits']) t.deepEqual([await set(map, 'ten'), await set(map, 10)], [400, 200]);
   t.deepEqual([await set('confg', 1), await set('flags', 1)], [404, 404]);
-  // Another program of the machine has this map.
+  // Another program of the machine has this map, and the host does not know whether it has a schema.
   await other.maps['flags']?.set('on', true);
-  t.is(await set('flags', 1), 200);
+  t.deepEqual([await set('flags', 1), await set('flags', 1, true)], [409, 200]);
   t.is((await replica.maps['limits']?.get('limit'))?.value, 10);
   t.false(replica.says('main thread'));
+});
+
+test('startReplica: the id of a replica tells its process and its member', async (t) => {
+  const replica = await start(t, dataFolder(t), { id: 'b' });
+  await replica.locks.take('report');
+  const [lock] = await replica.locks.list();
+  t.regex(`${lock?.holders[0]?.node}`, new RegExp(`^replica-${process.pid}-0062[0-9a-f]{12}$`));
 });
 
 test('P13 startReplica: authorize sees its own processes as proven, and nobody on the bus can pass for one', async (t) => {
@@ -246,7 +253,7 @@ test('P13 startReplica: authorize sees its own processes as proven, and nobody o
   const bus = new MachineBus(outer, true);
   let sender = '';
   await bus.open({ id: 'a' }, () => void delivered.push(sender), 'paxakos');
-  for (const id of [newReplicaId(), 'stranger']) {
+  for (const id of [newReplicaId('a'), 'stranger']) {
     const sent = new AbortController();
     const send = (_: unknown, frame: Uint8Array): void => {
       sender = id;

@@ -3,6 +3,7 @@ import type { ClusterStatus, MemberStatus, Overview } from '../../answers.ts';
 import { type Content, chip, h, rowOf, table } from './elements.ts';
 import { fill } from './patch.ts';
 import { showProcesses } from './process-card.ts';
+import { withProcessNames } from './process-names.ts';
 import { problemsOf, showSummary } from './summary.ts';
 import { number, sentences, span } from './texts.ts';
 
@@ -49,7 +50,7 @@ function showProblems(cluster: ClusterStatus): void {
 
 function showRecentProblems({ cluster, recentProblems }: Overview): void {
   const rows = recentProblems.map(({ agoMs, code, level, message }) => {
-    const [problem, remedy] = message.split(/\. (?=[A-Z])(.*)/);
+    const [problem, remedy] = withProcessNames(message).split(/\. (?=[A-Z])(.*)/);
     const tone = level === 'error' ? 'bad' : code.endsWith('Ended') ? 'good' : 'warn';
     return problemRow(chip(`${span(agoMs)} ago`, tone), problem, remedy);
   });

@@ -1,5 +1,5 @@
 // Builds elements. Nothing here parses HTML, so names, keys and values stay text.
-import { number, visible } from './texts.ts';
+import { visible } from './texts.ts';
 
 /** The children of an element. `false`, `null`, `undefined` and `''` are left out. */
 export type Content = Node | string | number | false | null | undefined | readonly Content[];
@@ -56,13 +56,6 @@ export const soft = (...children: Content[]): HTMLElement => h('span.soft', chil
 export const none = (): HTMLElement => h('span.none', 'none');
 export const shownValue = (value: unknown): Content =>
   value !== undefined && [' ', h('code.soft', JSON.stringify(value))];
-
-/** Shows the first five of `total` items. */
-export const some = <Item>(items: readonly Item[], total: number, show: (item: Item) => Content): Content => [
-  items.slice(0, 5).map((item) => h('div', show(item))),
-  total > 5 && h('div.soft', `and ${number(total - 5)} more`),
-  total === 0 && none(),
-];
 
 export function rowOf(labels: readonly string[], cells: readonly Content[]): HTMLElement {
   const cellOf = (content: Content, at: number): HTMLElement => set(h('td', content), { 'data-label': labels[at] });

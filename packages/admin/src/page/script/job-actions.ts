@@ -1,9 +1,9 @@
 // The buttons that retry, run, cancel and pause jobs.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
-import type { JobAnswer, JobBatchAnswer, JobChangeAnswer } from '../../answers.ts';
+import type { JobAnswer, JobBatchAnswer, JobChangeAnswer, JobsAnswer } from '../../answers.ts';
 import { actionButton, pauseButton } from './actions.ts';
 import { block, button, type Content, h } from './elements.ts';
-import { type Failure, refusal } from './failure.ts';
+import { type Failure, outcomeOf, refusal } from './failure.ts';
 import { jsonOf } from './json-text.ts';
 import { memberTime } from './member-clock.ts';
 import { ask, isOpen, type Question, showQuestion } from './question.ts';
@@ -14,14 +14,9 @@ import { counted, number, quoted, sentence } from './texts.ts';
 const skewMsMax = 60_000;
 
 /** Warns that cancelling the first job of a group releases the jobs behind it. */
-function releaseWarning(
-  count: number | undefined,
-  where: string,
-  isPaused: boolean | undefined,
-  verb = 'will',
-): Content {
+function releaseWarning(count: number | undefined, where: string, isPaused: boolean | undefined): Content {
   if (!count) return undefined;
-  const start = isPaused ? `${verb} start once the kind is resumed` : `${verb} then start`;
+  const start = isPaused ? 'will start once the kind is resumed' : 'will then start';
   const remedy = 'To drop them instead, first run "paxakos jobs cancel KIND --group GROUP --state waiting".';
   return h(
     'p.alert.warn',
@@ -63,47 +58,76 @@ async function changeAll(verb: 'retry' | 'cancel', fields: object, own: Question
   return `${total()}.${after === null ? '' : ' You have stopped before the others.'}`;
 }
 
+/** The number of failed jobs that a bulk action takes, and of the jobs that wait behind them. */
+type Extent = Pick<JobKindStatus, 'blocked' | 'failed'>;
+
+/** Counts the jobs of a selection page by page, while the dialog `own` is open. */
+async function extentOf(kind: string, { latestVersion, prefix }: Selection, own: Question): Promise<Extent> {
+  const extent = { blocked: 0, failed: 0 };
+  for (let after: string | undefined = ''; after !== undefined && isOpen(own);) {
+    const { hasMore, jobs }: JobsAnswer = await get('jobs/list', { kind, state: 'failed', prefix, after, limit: 500 });
+    for (const { blocked = 0 } of jobs.filter(({ version }) => version <= latestVersion)) {
+      extent.blocked += blocked;
+      extent.failed += 1;
+    }
+    after = hasMore ? jobs.at(-1)?.key : undefined;
+  }
+  return extent;
+}
+
 export function allButtons(
-  { blocked, failed, isPaused, kind }: Pick<JobKindStatus, 'blocked' | 'failed' | 'isPaused' | 'kind'>,
-  { latestVersion, prefix }: Selection,
+  status: Extent & Pick<JobKindStatus, 'isPaused' | 'kind'>,
+  selection: Selection,
   isEmpty: boolean,
 ): Content {
+  const { isPaused, kind } = status;
+  const { latestVersion, prefix } = selection;
   const subject = `failed jobs of ${quoted(kind)}${prefix && ` that begin with ${quoted(prefix)}`}`;
   function allButton(verb: 'retry' | 'cancel', tone: '' | 'bad', effect: string): HTMLElement {
     const label = `${sentence(verb)} all`;
-    const later = verb === 'cancel' ? 'Jobs that fail or change from now on are spared.' : 'More may fail meanwhile.';
-    const text = `The kind has ${counted(failed, 'failed job')}${prefix && ' in total'}. ${effect} ${later}`;
     const fields = { kind, ...(prefix && { prefix }), ...(verb === 'cancel' && { versionMax: latestVersion }) };
-    const where = prefix ? 'the failed jobs of the whole kind' : 'them in their groups';
-    const onPress = (): void =>
-      ask({
+    async function onPress(): Promise<void> {
+      let extent: Extent | undefined = prefix === '' ? status : undefined;
+      const jobs = (): string =>
+        extent ? counted(extent.failed, 'failed job') : 'the failed jobs with this prefix, which are not counted yet';
+      const own: Question = {
         title: `${label} ${subject}?`,
         action: `${verb} all ${subject}`,
         body: () => [
-          h('p', text),
-          verb === 'cancel' && releaseWarning(blocked, where, isPaused, prefix ? 'may' : 'will'),
+          h('p', `This ${verb === 'retry' ? 'retries' : 'cancels'} ${jobs()}. ${effect}`),
+          verb === 'cancel' && releaseWarning(extent?.blocked, 'them in their groups', isPaused),
         ],
         verb: label,
         tone,
         canStop: true,
-        work: (own) => changeAll(verb, fields, own),
-      });
+        work: () => changeAll(verb, fields, own),
+      };
+      ask(own);
+      extent ??= (await outcomeOf(extentOf(kind, selection, own))).value;
+      // A count that overlaps the action would miss jobs.
+      if (isOpen(own) && !own.isBusy) showQuestion();
+      else extent = undefined;
+    }
     return button(label, subject, onPress, tone, isEmpty);
   }
   return [
-    allButton('retry', '', 'Each begins again with its first attempt.'),
-    allButton('cancel', 'bad', 'They are deleted with their data. This cannot be undone.'),
+    allButton('retry', '', 'Each begins again with its first attempt. More may fail meanwhile.'),
+    allButton(
+      'cancel',
+      'bad',
+      'They are deleted with their data. This cannot be undone. Jobs that fail or change from now on are spared.',
+    ),
   ];
 }
 
-/** Cancels only the version that the dialog shows. If the job has changed, the dialog shows the new version, and asks again. */
+/** Cancels the job that the dialog shows, even if it has run since then. If someone else has planned it anew, the dialog shows the new job, and asks again. */
 function cancelJob(job: JobStatus, isPaused: boolean | undefined): void {
   const { key, kind } = job;
   const subject = `the job ${quoted(key)}`;
   let shown = job;
   function body(): Content {
     const { blocked, data, group = '', state } = shown;
-    const effect = `is deleted with its data${state === 'running' ? ', and its run is aborted' : ''}`;
+    const effect = `is deleted with its data${state === 'failed' ? '' : ', and a run in progress is aborted'}`;
     return [
       h('p', `This ${state} job of ${quoted(kind)} ${effect}. This cannot be undone.`),
       data !== undefined && block(jsonOf(data)),
@@ -114,15 +138,14 @@ function cancelJob(job: JobStatus, isPaused: boolean | undefined): void {
     const { isChanged } = await post<JobChangeAnswer>('jobs/cancel', {
       kind,
       key,
-      state: shown.state,
-      if: shown.version,
+      unlessPlannedAfter: shown.version,
     });
     if (isChanged) return `${sentence(subject)} is cancelled.`;
     const { job: newer } = await get<JobAnswer>('jobs/get', { kind, key });
     if (newer === null) return `${sentence(subject)} is already gone: it has succeeded, or was cancelled.`;
     shown = newer;
     own.verb = 'Cancel the changed job';
-    throw refusal('this job is not cancelled, because it was planned anew or has changed meanwhile', 'check it above');
+    throw refusal('this job is not cancelled, because it was planned anew or retried meanwhile', 'check it above');
   }
   ask({ title: `Cancel ${subject}?`, action: `cancel ${subject}`, body, verb: 'Cancel the job', tone: 'bad', work });
 }

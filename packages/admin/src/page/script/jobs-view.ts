@@ -1,6 +1,6 @@
 // Lists the jobs of a kind that are in one state, or the jobs of one group in their order.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
-import type { JobAnswer, JobKindsAnswer, JobsAnswer } from '../../answers.ts';
+import type { JobAnswer, JobKindsAnswer, JobsAnswer, Overview } from '../../answers.ts';
 import { detailRow, errorBlock } from './details.ts';
 import { block, button, byId, type Content, chip, h, keyed, link, rowOf, set, soft } from './elements.ts';
 import { focusOn } from './focus.ts';
@@ -8,8 +8,9 @@ import { allButtons, jobButtons, kindButton, type Selection } from './job-action
 import { pageLength, prefixForm, searchForm } from './list-controls.ts';
 import { memberTime } from './member-clock.ts';
 import { page } from './page-state.ts';
+import { processName, runningOn } from './process-names.ts';
 import { get } from './requests.ts';
-import { ago, counted, listed, number, oneLine, quoted, runningOn, sentence, timeOf } from './texts.ts';
+import { ago, counted, listed, number, oneLine, quoted, sentence, timeOf } from './texts.ts';
 import { goToPage, type Listing, type Loaded, refreshView, type View } from './view.ts';
 
 export const jobStates = ['failed', 'running', 'waiting'] as const;
@@ -20,11 +21,11 @@ const labels = ['Key', 'State', 'Attempts', 'Error', 'Actions'];
 /** A job that does not exist. If the page has seen it before, it keeps its data, but not its errors: it may have succeeded. */
 type GoneJob = Partial<Omit<JobStatus, 'state'>> & { readonly key: string; readonly state: 'gone' };
 type ShownJob = JobStatus | GoneJob;
-type KindCounts = Pick<JobKindStatus, 'kind' | JobState> & Partial<JobKindStatus>;
 
 interface JobsView extends View<JobStatus> {
   readonly state: JobState;
-  status: KindCounts | undefined;
+  /** `null` if the kind is unknown. */
+  status: JobKindStatus | null | undefined;
   /** What the operator has typed, and what the loaded list has used. */
   prefix: string;
   selection?: Selection;
@@ -51,11 +52,21 @@ export function jobsView(kind: string, state: string | null, former: View | unde
   return view;
 }
 
+async function statusOf(kind: string): Promise<JobsView['status']> {
+  const isKind = (each: JobKindStatus): boolean => each.kind === kind;
+  const { kinds } = await get<JobKindsAnswer>('jobs');
+  // The list ends after 1,000 kinds.
+  if (kinds.some(isKind) || kinds.length >= 1_000) return kinds.find(isKind);
+  // Only the overview has the kinds that have a worker, but no job.
+  const { jobs } = await get<Overview>('overview', { jobsPrefix: kind });
+  return jobs?.kinds.find(isKind) ?? (jobs?.hasMore === false ? null : undefined);
+}
+
 async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsView, 'open' | 'selection' | 'status'>> {
   const { cursors, group, name: kind, openKey: key } = view;
   const state = group === undefined ? view.state : undefined;
   const prefix = group === undefined ? view.prefix : '';
-  const [{ hasMore, jobs, latestVersion }, { kinds }] = await Promise.all([
+  const [{ hasMore, jobs, latestVersion }, status] = await Promise.all([
     get<JobsAnswer>('jobs/list', {
       kind,
       state,
@@ -64,9 +75,8 @@ async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsVi
       after: cursors.at(-1),
       limit: pageLength,
     }),
-    get<JobKindsAnswer>('jobs'),
+    statusOf(kind),
   ]);
-  const status = kinds.find((each) => each.kind === kind) ?? { kind, failed: 0, running: 0, waiting: 0 };
   const loaded = { hasMore, items: jobs, status, selection: { prefix, latestVersion } };
   if (key === undefined) return { ...loaded, open: undefined };
   // The expanded job stays visible after it leaves the list, so that an operator can finish reading it, and sees the result of a retry.
@@ -99,7 +109,7 @@ function detailOf(job: ShownJob): HTMLElement {
       last &&
       listed([
         `number ${last.attempt}`,
-        `${last.outcome} on ${last.node}`,
+        `${last.outcome} on ${processName(last.node)}`,
         `started ${last.startedAt}`,
         last.durationMs !== null && `${number(last.durationMs)} ms`,
       ]),
@@ -199,10 +209,11 @@ function showJobs(view: JobsView): Listing {
     keyed('waiting', soft(listed(waiting))),
     status && h('div.buttons', kindButton(status), hasAllButtons && allButtons(status, selection, items?.length === 0)),
   );
+  const empty = group === undefined ? `This kind has no ${state} job${search}.` : 'This group has no job.';
   return {
     head: [title, barOf(view)],
     labels,
     rows: withOpenJob(view).flatMap((job) => rowsOf(view, job)),
-    empty: group === undefined ? `This kind has no ${state} job${search}.` : 'This group has no job.',
+    empty: status === null ? 'This kind is unknown: it has no job, and no process handles it.' : empty,
   };
 }

@@ -1,5 +1,5 @@
 import type { MapCheckSetAnswer, MapSetAnswer, ShownKey } from '../../answers.ts';
-import type { MapCheckSetRequest } from '../../requests.ts';
+import type { MapCheckSetRequest, MapSetRequest } from '../../requests.ts';
 import { differences } from './differences.ts';
 import { block, type Content, h, set } from './elements.ts';
 import { type Failure, outcomeOf, refusal } from './failure.ts';
@@ -16,11 +16,14 @@ const present = (item: ShownKey): Content => [
 
 const draft = (): string => dialog.querySelector('textarea')?.value ?? '';
 
-/** Resolves to the ways in which the schema of the map would change a value. */
-async function changesBySchema(fields: MapCheckSetRequest): Promise<readonly string[]> {
+/** What the operator must confirm before a text is saved: that nothing checks it, or the ways in which the schema of the map changes it. */
+type Doubt = 'unchecked' | readonly string[];
+
+async function doubtAbout(fields: MapCheckSetRequest): Promise<Doubt | undefined> {
   const { failure, value: answer } = await outcomeOf(post<MapCheckSetAnswer>('map/check-set', fields));
   if (failure !== undefined) throw Object.assign(failure, { effect: 'none' });
-  if (!answer.isChanged) return [];
+  if (!answer.isChecked) return 'unchecked';
+  if (!answer.isChanged) return undefined;
   const changes = differences(fields.value, answer.value);
   return changes.length > 0 ? changes : ['a part gets a type that JSON lacks, such as a date'];
 }
@@ -36,8 +39,8 @@ class KeyEditor {
   #text: string;
   /** The current key, as read after a version conflict. It is `null` if the key no longer existed. */
   #newer: ShownKey | null | undefined;
-  /** The changes that the schema makes to the current draft, once the operator has seen them. */
-  #shownChanges: readonly string[] = [];
+  /** The doubt about the current draft, once the operator has seen it. */
+  #doubt: Doubt | undefined;
   /** True if a save got no answer, so a conflict may be the result of that save. */
   #mayHaveSaved = false;
 
@@ -58,35 +61,41 @@ class KeyEditor {
     const hasDraft = draft() !== this.#text;
     if (this.#newer) return { hasDraft, verb: `Overwrite version ${this.#newer.version}`, tone: 'bad' };
     if (this.#newer === null) return { hasDraft, verb: 'Create it without a deadline', tone: 'bad' };
-    if (this.#shownChanges.length > 0) return { hasDraft, verb: 'Save with these changes', tone: 'bad' };
+    if (this.#doubt === 'unchecked') return { hasDraft, verb: 'Save unchecked', tone: 'bad' };
+    if (this.#doubt) return { hasDraft, verb: 'Save with these changes', tone: 'bad' };
     return { hasDraft, verb: 'Save', tone: '' };
   }
 
   #body(): Content {
-    const changes = this.#shownChanges;
+    const doubt = this.#doubt;
     const deadline = this.#item.expiresInMs === undefined ? '' : 'The deadline stays. ';
     const oninput = (): void => {
-      this.#shownChanges = [];
+      this.#doubt = undefined;
       showQuestion(this.#controls());
     };
     return [
       h('p.soft', `JSON in the map ${quoted(this.#map)}, ${factsOf(this.#item)}. ${deadline}Ctrl+Enter saves.`),
       set(editorOf(this.#text), {}, { oninput }),
       this.#newer && present(this.#newer),
-      changes.length > 0 && [h('p.soft', 'The schema makes these changes:'), block(changes.join('\n'))],
+      Array.isArray(doubt) && [h('p.soft', 'The schema makes these changes:'), block(doubt.join('\n'))],
     ];
   }
 
   async #save(own: Question): Promise<string> {
     const sent = draft();
     const fields = { map: this.#map, key: this.#item.key, value: parsed(sent) };
-    const changes = this.#shownChanges.length > 0 ? [] : await changesBySchema(fields);
-    if (changes.length > 0) {
+    const force = this.#doubt === 'unchecked';
+    const doubt = this.#doubt ? undefined : await doubtAbout(fields);
+    if (doubt) {
       // The operator may have gone on typing, and must not confirm a text that nobody has checked.
-      if (isOpen(own) && draft() === sent) this.#shownChanges = changes;
-      throw refusal('this text is not saved, because the schema of the map changes it', 'correct it, or save again');
+      if (isOpen(own) && draft() === sent) this.#doubt = doubt;
+      const reason =
+        doubt === 'unchecked'
+          ? 'this member does not know the schema of the map, so your program may read a wrong value'
+          : 'the schema of the map changes it';
+      throw refusal(`this text is not saved, because ${reason}`, 'correct it, or save again');
     }
-    const outcome = await this.#write(fields);
+    const outcome = await this.#write({ ...fields, ...(force && { force }) });
     this.#text = sent;
     this.#newer = undefined;
     this.#mayHaveSaved = false;
@@ -95,7 +104,7 @@ class KeyEditor {
   }
 
   /** Resolves once the key has the value, to the words that say so. */
-  async #write(fields: MapCheckSetRequest): Promise<string> {
+  async #write(fields: MapSetRequest): Promise<string> {
     const replaced = this.#newer === undefined ? this.#item : this.#newer;
     const request = { ...fields, if: replaced?.version ?? 'absent', keepTtl: true } as const;
     const { answer, current } = await attempt<MapSetAnswer>('map/set', request).catch((failure: Failure) => {

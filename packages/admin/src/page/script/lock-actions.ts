@@ -1,12 +1,14 @@
 // The buttons that take a lock away. Each names the token that the page has shown, so it never hits a later holder.
-import type { HoldingClaim } from '@paxakos/coordination';
+import type { HoldingClaim, LockStatus } from '@paxakos/coordination';
 import type { RunStatus } from '@paxakos/schedules';
-import type { RevokeAnswer } from '../../answers.ts';
-import { button, h } from './elements.ts';
+import type { RevokeAnswer, ScheduleSummaries } from '../../answers.ts';
+import { button, type Content, h } from './elements.ts';
 import { refusal } from './failure.ts';
+import { canAct } from './page-state.ts';
+import { runningOn } from './process-names.ts';
 import { ask, isOpen, type Question, showQuestion } from './question.ts';
 import { post } from './requests.ts';
-import { quoted, runningOn } from './texts.ts';
+import { counted, quoted, sentences } from './texts.ts';
 
 /** The route waits up to 120 s for a holder that ignores its signal. */
 const revokeTimeoutMs = 125_000;
@@ -21,7 +23,16 @@ async function revoke(own: Question, name: string, token: number): Promise<boole
 const warning = (): HTMLElement =>
   h('p', 'Its signal is aborted, and the work may remain half done. Code that ignores its signal keeps running.');
 
-export function revokeButton(name: string, { isRevoked, label, token }: HoldingClaim): HTMLElement {
+/** Says who has the lock after the revocation of one holder. */
+function sequelOf({ holders, waiterCount }: LockStatus): string {
+  const otherCount = holders.length - 1;
+  const others = otherCount > 0 && `${counted(otherCount, 'other holder')} ${otherCount === 1 ? 'keeps' : 'keep'} it`;
+  const waiter = `the next waiter gets it${others ? ' only if the limit lets it share the lock' : ''}`;
+  return sentences([others, waiterCount === 0 ? 'nobody waits for it' : waiter]);
+}
+
+export function revokeButton(lock: LockStatus, { isRevoked, label, token }: HoldingClaim): HTMLElement {
+  const { name } = lock;
   const subject = `the token ${token} of the lock ${quoted(name)}`;
   async function work(own: Question): Promise<string> {
     if (await revoke(own, name, token)) return `The holder ${quoted(label)} has lost the lock ${quoted(name)}.`;
@@ -33,7 +44,7 @@ export function revokeButton(name: string, { isRevoked, label, token }: HoldingC
       title: `Revoke the lock ${quoted(name)}?`,
       action: `revoke ${subject}`,
       body: () => [
-        h('p', `The holder ${quoted(label)} with the token ${token} loses the lock, and the next waiter gets it.`),
+        h('p', `The holder ${quoted(label)} with the token ${token} loses the lock. ${sequelOf(lock)}`),
         warning(),
       ],
       verb: 'Revoke the lock',
@@ -43,12 +54,14 @@ export function revokeButton(name: string, { isRevoked, label, token }: HoldingC
   return button('Revoke', subject, onPress, 'bad', isRevoked);
 }
 
-export function endRunButton(schedule: string, run: RunStatus, lock: string): HTMLElement {
+export function endRunButton(schedule: string, run: RunStatus, locks: ScheduleSummaries['runLocks']): Content {
+  const lock = locks[run.token];
+  if (lock === undefined || !canAct()) return undefined;
   const subject = `${run.token} of the schedule ${quoted(schedule)}`;
-  async function work(own: Question): Promise<string> {
+  const work = async (own: Question): Promise<string> => {
     if (await revoke(own, lock, run.token)) return `The run of the schedule ${quoted(schedule)} is ended.`;
     throw refusal('this run is already over, so this request has ended nothing', 'go back, and look at the schedule');
-  }
+  };
   const onPress = (): void =>
     ask({
       title: `End this run of the schedule ${quoted(schedule)}?`,

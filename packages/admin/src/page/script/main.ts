@@ -7,13 +7,14 @@ import { showCluster } from './cluster-cards.ts';
 import { button, byId, type Tone } from './elements.ts';
 import { type Failure, outcomeOf, textOf } from './failure.ts';
 import { keepingScrollPosition } from './focus.ts';
+import { forgetFolds } from './folded-list.ts';
 import { setMemberTime } from './member-clock.ts';
 import { navigate } from './navigation.ts';
 import { endOutage, noteOutage } from './outage.ts';
 import { canAct, page } from './page-state.ts';
 import { forgetParts, showParts } from './part-cards.ts';
 import { fill } from './patch.ts';
-import { closeQuestion, showQuestion } from './question.ts';
+import { resumeQuestion, showQuestion, suspendQuestion } from './question.ts';
 import { get, token } from './requests.ts';
 import { sentence, span } from './texts.ts';
 import { refreshView, showView } from './view.ts';
@@ -40,7 +41,8 @@ function forget(): void {
   answeredAt = undefined;
   forgetParts();
   for (const { id } of document.querySelectorAll('section')) fill(id, '');
-  closeQuestion();
+  suspendQuestion();
+  forgetFolds();
   clearToast();
   navigate();
   byId('login').hidden = false;
@@ -84,6 +86,7 @@ function show(next: Overview, ranges: CardRanges): void {
   byId('login').hidden = true;
   if (hasNewAccess) navigate();
   else page.render();
+  if (canAct()) resumeQuestion();
   if (!next.cluster.hasMajority) noteOutage();
   else if (endOutage()) {
     refreshToast();

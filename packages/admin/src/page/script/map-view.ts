@@ -1,6 +1,7 @@
 // Lists the keys of a map.
 import type { MapListAnswer, ShownKey } from '../../answers.ts';
 import { button, type Content, chip, h, keyed, rowOf, set, soft } from './elements.ts';
+import type { Failure } from './failure.ts';
 import { deleteKey, viewKey } from './key-actions.ts';
 import { editKey } from './key-editor.ts';
 import { pageLength, prefixForm } from './list-controls.ts';
@@ -31,7 +32,12 @@ export function mapView(name: string): View {
 /** Loads a page of keys. Operators need them most in an outage, so without a majority this reads the node's own state, marked as stale. */
 function loadKeys({ cursors, name: map, prefix }: MapView): Promise<MapListAnswer> {
   const stale = page.overview?.cluster.hasMajority === false;
-  return get('map/list', { map, prefix, after: cursors.at(-1), limit: pageLength, stale });
+  const range = { prefix, after: cursors.at(-1), limit: pageLength };
+  return get<MapListAnswer>('map/list', { map, ...range, stale }).catch((failure: Failure) => {
+    // The node knows an undeclared map only while that map has keys.
+    if (failure.reason !== 'empty') throw failure;
+    return { items: [], hasMore: false, isStale: stale };
+  });
 }
 
 function expiryOf({ expiresInMs }: ShownKey, loadedAt: number): Content {

@@ -1,38 +1,54 @@
 // The rows of locks, elections, jobs, presence and maps in the overview.
 import type { LockStatus, PresenceGroup } from '@paxakos/coordination';
 import type { JobSummaries, MapLimitsAnswer, MapSummary } from '../../answers.ts';
-import { type Content, chip, h, keyed, link, none, shownValue, soft, some, type Tone } from './elements.ts';
+import { type Content, chip, h, keyed, link, none, shownValue, soft, type Tone } from './elements.ts';
+import { foldedList, furtherCount } from './folded-list.ts';
 import { type JobState, jobStates } from './jobs-view.ts';
 import { revokeButton } from './lock-actions.ts';
 import { memberTime } from './member-clock.ts';
 import { canAct } from './page-state.ts';
-import { ageOf, counted, number, oneLine, runningOn, span, timeOf } from './texts.ts';
+import { processName, runningOn } from './process-names.ts';
+import { ageOf, counted, listed, number, oneLine, span, timeOf } from './texts.ts';
 
 type Claim = LockStatus['waiters'][number] & Partial<LockStatus['holders'][number]>;
 type KindSummary = JobSummaries['kinds'][number];
 
-const claim = ({ ageMs, isRevoked, label, node, token, value }: Claim): Content => [
-  label,
-  soft(
-    label !== node && ` · ${node}`,
-    token !== undefined && ` · token\u00a0${token}`,
-    ageMs !== undefined && ` · ${span(ageMs)}`,
-  ),
-  isRevoked && [' ', chip('revoked', 'warn')],
-  shownValue(value),
-];
+function claimText({ label, node, token }: Claim): string {
+  return listed([label !== node && processName(node, label), token !== undefined && `token\u00a0${token}`]);
+}
+
+/** `buttonOf` gives each claim its action. */
+function claimList<Item extends Claim>(
+  subject: string,
+  items: readonly Item[],
+  total: number,
+  buttonOf?: (item: Item) => Content,
+): Content {
+  function show(item: Item): HTMLElement {
+    const { ageMs, isRevoked, label, token, value } = item;
+    const facts = soft(' · ', listed([claimText(item), ageMs !== undefined && span(ageMs)]));
+    const text = h('span', label, facts, isRevoked && [' ', chip('revoked', 'warn')], shownValue(value));
+    // The key keeps the focus from passing to the button of the next holder.
+    return keyed(`${token}`, h(buttonOf ? 'div.holder' : 'div', text, buttonOf?.(item)));
+  }
+  const textOf = (item: Item): string =>
+    `${item.label} ${claimText(item).replace('\u00a0', ' ')} ${JSON.stringify(item.value) ?? ''}`;
+  return foldedList({ subject, items, total, textOf, show });
+}
 
 export const electionCells = ({ holders, name, waiterCount, waiters }: LockStatus): Content[] => [
   name,
-  some(holders, holders.length, claim),
-  some(waiters, waiterCount, claim),
+  claimList(`the elected of ${name}`, holders, holders.length),
+  claimList(`the candidates of ${name}`, waiters, waiterCount),
 ];
 
-export function lockCells({ holders, name, waiterCount, waiters }: LockStatus): Content[] {
-  // The key keeps the focus from passing to the button of the next holder.
-  const holder = (each: LockStatus['holders'][number]): HTMLElement =>
-    keyed(`${each.token}`, h('div.holder', h('span', claim(each)), canAct() && revokeButton(name, each)));
-  return [name, some(holders, holders.length, holder), some(waiters, waiterCount, claim)];
+export function lockCells(lock: LockStatus): Content[] {
+  const { holders, name, waiterCount, waiters } = lock;
+  return [
+    name,
+    claimList(`the holders of ${name}`, holders, holders.length, (holder) => canAct() && revokeButton(lock, holder)),
+    claimList(`the waiters of ${name}`, waiters, waiterCount),
+  ];
 }
 
 const jobItem = ({ error, key, running }: KindSummary['first'][number]): HTMLElement =>
@@ -64,13 +80,16 @@ export function kindCells(summary: KindSummary): Content[] {
 export const presenceCells = ({ entries, name }: PresenceGroup): Content[] => [
   name,
   entries.length,
-  some(entries, entries.length, ({ node, value }) => [node, shownValue(value)]),
+  foldedList({
+    subject: `the processes of ${name}`,
+    items: entries,
+    textOf: ({ node, value }) => `${processName(node)} ${JSON.stringify(value) ?? ''}`,
+    show: ({ node, value }) => h('div', processName(node), shownValue(value)),
+  }),
 ];
 
-const mapItem = ({ key, value, valueBytes }: MapSummary['first'][number]): Content => [
-  key,
-  shownValue(value) || soft(` ${number(valueBytes)}\u00a0bytes`),
-];
+const mapItem = ({ key, value, valueBytes }: MapSummary['first'][number]): Content =>
+  h('div', key, shownValue(value) || soft(` ${number(valueBytes)}\u00a0bytes`));
 
 /** Shows the map's own limit of keys or of bytes, whichever is closer to being reached. */
 function ownLimit({ bytes, bytesMax, keyCount, keysMax }: MapLimitsAnswer): Content {
@@ -87,5 +106,7 @@ export const mapCells = ({ evictedCount, first, keyCount, limits, name }: MapSum
     limits && ownLimit(limits),
     evictedCount !== undefined && h('div.soft', `${number(evictedCount)} evicted through this member`),
   ],
-  keyCount > 0 && first.length === 0 ? h('span.none', 'not shown') : some(first, keyCount, mapItem),
+  first.length === 0
+    ? h('span.none', keyCount > 0 ? 'not shown' : 'none')
+    : [first.map(mapItem), furtherCount(keyCount - first.length)],
 ];

@@ -32,6 +32,8 @@ export interface Question {
 
 export const dialog = byId<HTMLDialogElement>('dialog');
 let question: Question | undefined;
+/** An editor with a draft, and its elements, while the page waits for a new token. */
+let suspended: { readonly own: Question; readonly content: readonly Node[] } | undefined;
 
 export const isOpen = (own: Question): boolean => question === own;
 
@@ -60,10 +62,10 @@ export function showQuestion(changes: Partial<Question> = {}): void {
 /** Puts the focus into the editor, or on the button that changes nothing. */
 const focusSafely = (): void => dialog.querySelector<HTMLElement>('textarea, button')?.focus();
 
-export function ask(given: Question): void {
+export function ask(given: Question, content: readonly Node[] = []): void {
   noteFocus();
   question = given;
-  dialog.replaceChildren();
+  dialog.replaceChildren(...content);
   showQuestion();
   dialog.showModal();
   focusSafely();
@@ -78,6 +80,20 @@ export function closeQuestion(): void {
   syncHistory();
 }
 
+/** Closes the dialog, but keeps a draft for `resumeQuestion`. */
+export function suspendQuestion(): void {
+  if (question?.hasDraft) suspended = { own: question, content: [...dialog.childNodes] };
+  closeQuestion();
+}
+
+export function resumeQuestion(): void {
+  if (suspended === undefined) return;
+  const { content, own } = suspended;
+  suspended = undefined;
+  ask(own, content);
+  showQuestion({ note: { tone: 'warn', text: 'The editor still has your changes.' } });
+}
+
 /** A request in progress goes on without its dialog, and the toast reports its outcome. But a draft must stay until it is saved. */
 function leave(): void {
   if (question?.isBusy && question.canStop) question.isStopped = true;
@@ -90,8 +106,9 @@ async function confirm(): Promise<void> {
   showQuestion({ isBusy: true, isStopped: false, failure: undefined, note: undefined, progress: undefined });
   const outcome = await outcomeOf(own.work(own));
   const { failure, value } = outcome;
+  own.isBusy = false;
   if (isOpen(own) && (failure !== undefined || own.hasDraft)) {
-    showQuestion({ isBusy: false, failure, note: value === undefined ? undefined : { tone: 'warn', text: value } });
+    showQuestion({ failure, note: value === undefined ? undefined : { tone: 'warn', text: value } });
     // After a conflict, the button overwrites the newer value. An impatient second Enter must not press it.
     focusSafely();
   } else {
@@ -138,5 +155,5 @@ dialog.addEventListener('close', () => {
   if (!dialog.open && question !== undefined) closeQuestion();
 });
 addEventListener('beforeunload', (event) => {
-  if (question?.hasDraft) event.preventDefault();
+  if (question?.hasDraft || suspended) event.preventDefault();
 });

@@ -5,10 +5,10 @@ import { pauseButton } from './actions.ts';
 import { button, type Content, chip, h, keyed, link, none, set, soft, type Tone } from './elements.ts';
 import { endRunButton } from './lock-actions.ts';
 import { memberTime } from './member-clock.ts';
-import { canAct } from './page-state.ts';
+import { processName, runningOn } from './process-names.ts';
 import { ask } from './question.ts';
 import { post } from './requests.ts';
-import { ago, interval, listed, number, quoted, runningOn, timeOf, visible } from './texts.ts';
+import { ago, interval, listed, number, quoted, timeOf, visible } from './texts.ts';
 
 export const runTones: Partial<Record<RunResult['outcome'], Tone>> = {
   succeeded: 'good',
@@ -22,7 +22,9 @@ function strip(runs: readonly RunResult[]): HTMLElement {
   function bar({ attempt, durationMs, error, node, outcome, scheduledAt }: RunResult): HTMLElement {
     const size = Math.round((3 * (durationMs ?? longest)) / Math.max(longest, 100));
     const duration = durationMs !== null && `${number(durationMs)} ms`;
-    const title = visible(listed([scheduledAt, `${outcome} on ${node}`, `attempt ${attempt}`, duration, error]));
+    const title = visible(
+      listed([scheduledAt, `${outcome} on ${processName(node)}`, `attempt ${attempt}`, duration, error]),
+    );
     return set(h(`span.run.${runTones[outcome] ?? ''}.size${size}`), { title });
   }
   const successes = runs.filter(({ outcome }) => outcome === 'succeeded');
@@ -61,11 +63,11 @@ export function scheduleCells(
   const totals = Object.entries(counts).flatMap(([outcome, count]) =>
     count > 0 ? `${number(count)}\u00a0${outcome}` : [],
   );
-  function runningItem(run: RunStatus): HTMLElement {
-    const lock = canAct() ? locks[run.token] : undefined;
-    const text = h('span', chip('running', 'lead'), soft(runningOn(run)));
-    return keyed(`${run.token}`, h('div.holder', text, lock !== undefined && endRunButton(name, run, lock)));
-  }
+  const runningItem = (run: RunStatus): HTMLElement =>
+    keyed(
+      `${run.token}`,
+      h('div.holder', h('span', chip('running', 'lead'), soft(runningOn(run))), endRunButton(name, run, locks)),
+    );
   return [
     [link({ schedule: name }, name), isOverdue && [' ', chip('overdue', 'bad')], running.map(runningItem)],
     typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(` ${timeZone}`)],
@@ -81,7 +83,11 @@ export function scheduleButtons({ isPaused, name }: ScheduleStatus): Content {
     ask({
       title: `Run ${subject} now?`,
       action: `trigger ${subject}`,
-      body: () => h('p', 'It gets one additional run, as soon as its overlap option permits.'),
+      body: () =>
+        h(
+          'p',
+          'This requests a run, which starts as soon as the overlap option permits. If an earlier request still waits, both cause only one run.',
+        ),
       verb: 'Trigger',
       work: () => post('schedules/trigger', { name }).then(() => `A run of ${subject} is requested.`),
     });

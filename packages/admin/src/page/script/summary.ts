@@ -4,33 +4,41 @@ import { button, byId, type Content, h, link, set, soft, type Tone } from './ele
 import { focusOn } from './focus.ts';
 import { canAct } from './page-state.ts';
 import { fill } from './patch.ts';
+import { withProcessNames } from './process-names.ts';
 import { counted, number, sentence, sentences, visible } from './texts.ts';
 import { currentView } from './view.ts';
 
-/** Headlines that are more specific than the default. Each problem turns the summary yellow, whether or not it is listed here. */
-const problemTitles: Readonly<Record<string, string>> = {
-  diskNearlyFull: 'A disk is nearly full',
-  jobsFailed: 'Jobs have failed',
-  jobsHanging: 'Work is stuck',
-  jobsPaused: 'Jobs are paused',
-  jobsReplaced: 'Work is stuck',
-  runsAbandoned: 'Work is stuck',
-  runsFailing: 'A schedule has failed',
+/** The headlines of the problems that leave the cluster working, the worst first. Slowness is last, because it often passes by itself. */
+const mildTitles: Readonly<Record<string, string>> = {
   runsHanging: 'Work is stuck',
-  snapshotsFailing: 'Snapshots fail',
+  jobsHanging: 'Work is stuck',
   workOverdue: 'Work is stuck',
+  runsAbandoned: 'Work is stuck',
+  jobsReplaced: 'Work is stuck',
+  runsFailing: 'A schedule has failed',
+  jobsFailed: 'Jobs have failed',
+  jobsPaused: 'Jobs are paused',
+  blockedLoop: 'The cluster is slow',
+  busyPool: 'The cluster is slow',
+  slowDisk: 'The cluster is slow',
+  slowNetwork: 'The cluster is slow',
 };
 
-/** Slowness often passes by itself, so it must not keep another problem out of the headline. */
-const isSlowness = ({ code }: Problem): boolean =>
-  ['blockedLoop', 'busyPool', 'slowDisk', 'slowNetwork'].includes(code);
+const titles: Readonly<Record<string, string>> = {
+  diskNearlyFull: 'A disk is nearly full',
+  snapshotsFailing: 'Snapshots fail',
+  ...mildTitles,
+};
+
+/** Any other problem comes before the mild ones. */
+const rankOf = ({ code }: Problem): number => Object.keys(mildTitles).indexOf(code);
 
 interface ReportedProblem extends Problem {
   /** The further members that report a problem with this code. */
   readonly others: string[];
 }
 
-/** Returns what `health()` reports on the members that answer, with slowness last. That is also what `paxakos status` prints. */
+/** Returns what `health()` reports on the members that answer, the worst first. */
 export function problemsOf({ members, node, problems }: ClusterStatus): readonly ReportedProblem[] {
   const own = members.find(({ id }) => id === node)?.problems ?? problems;
   const all: ReportedProblem[] = own.map((problem) => ({ ...problem, others: [] }));
@@ -42,7 +50,9 @@ export function problemsOf({ members, node, problems }: ClusterStatus): readonly
       else if (!others.includes(peer.id)) others.push(peer.id);
     }
   }
-  return all.sort((one, other) => Number(isSlowness(one)) - Number(isSlowness(other)));
+  return all
+    .map((each) => ({ ...each, message: withProcessNames(each.message) }))
+    .sort((one, other) => rankOf(one) - rankOf(other));
 }
 
 function headlineOf(cluster: ClusterStatus): [tone: Tone, title: string, detail: string] {
@@ -67,8 +77,7 @@ function headlineOf(cluster: ClusterStatus): [tone: Tone, title: string, detail:
       further.length > 0 && `the overview lists ${counted(further.length, 'further problem')}`,
       members.length > 1 && margin,
     ];
-    const title = isSlowness(problem) ? 'The cluster is slow' : (problemTitles[problem.code] ?? 'Needs attention');
-    return ['warn', title, sentences(facts)];
+    return ['warn', titles[problem.code] ?? 'Needs attention', sentences(facts)];
   }
   if (members.length > 1) return ['good', margin, 'All members run and have caught up.'];
   const detail = 'Its only member is up. Take backups, because no other machine has its data.';

@@ -45,7 +45,3 @@ export const dateText = (ms: number, unit: 'min' | 's' = 's'): string =>
     .toISOString()
     .slice(0, unit === 's' ? -5 : -8)
     .replace('T', ' ')}\u00a0UTC`;
-
-/** Says where a run takes place, and since when. */
-export const runningOn = ({ node, startedAt }: { readonly node: string; readonly startedAt: string }): string =>
-  ` on ${node} for ${ageOf(startedAt)}`;
