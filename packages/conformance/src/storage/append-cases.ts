@@ -1,5 +1,5 @@
 import { bytesOf, expect, isSame } from '../transport/expect.ts';
-import { count, expectSeeds, recordOf, type StorageCaseTable, type StorageHarness } from './storage-harness.ts';
+import { count, expectSeeds, gather, recordOf, type StorageCaseTable, type StorageHarness } from './storage-harness.ts';
 
 async function oneTurn(harness: StorageHarness): Promise<void> {
   const { storage } = await harness.open();
@@ -12,7 +12,7 @@ async function oneTurn(harness: StorageHarness): Promise<void> {
     order.every((seed, index) => seed === index + 1),
     'appends resolve in call order',
   );
-  expectSeeds(await Array.fromAsync(storage.read({ from: 1, to: 5_000 })), count(1, 5_000), 'the appends of one turn');
+  expectSeeds(await gather(storage.read({ from: 1, to: 5_000 })), count(1, 5_000), 'the appends of one turn');
 }
 
 async function manyTurns(harness: StorageHarness): Promise<void> {
@@ -26,11 +26,7 @@ async function manyTurns(harness: StorageHarness): Promise<void> {
     }
   };
   await Promise.all(count(1, 16).map(writer));
-  expectSeeds(
-    await Array.fromAsync(storage.read({ from: 1, to: 2_000 })),
-    count(1, 2_000),
-    'the appends of 16 writers',
-  );
+  expectSeeds(await gather(storage.read({ from: 1, to: 2_000 })), count(1, 2_000), 'the appends of 16 writers');
 }
 
 async function nothing(harness: StorageHarness): Promise<void> {
@@ -48,7 +44,7 @@ async function nothing(harness: StorageHarness): Promise<void> {
 async function severalRecords(harness: StorageHarness): Promise<void> {
   const { storage } = await harness.open();
   await storage.append(count(1, 100).map((seed) => recordOf(seed, { from: 1, to: seed })));
-  expectSeeds(await Array.fromAsync(storage.read({ from: 1, to: 1 })), count(1, 100), 'the records of one append');
+  expectSeeds(await gather(storage.read({ from: 1, to: 1 })), count(1, 100), 'the records of one append');
 }
 
 async function severalParts(harness: StorageHarness): Promise<void> {
@@ -62,7 +58,7 @@ async function severalParts(harness: StorageHarness): Promise<void> {
     { parts: [new Uint8Array(0)], rounds: { from: 1, to: 1 } },
     recordOf(10, { from: 1, to: 1 }),
   ]);
-  const records = await Array.fromAsync(storage.read({ from: 1, to: 1 }));
+  const records = await gather(storage.read({ from: 1, to: 1 }));
   const lengths = records.map((record) => record.length);
   expect(lengths.join() === '100000,0,0,40', `the records have the lengths 100000,0,0,40, not ${lengths.join()}`);
   expect(isSame(records[0] as Uint8Array, whole), 'the parts of a record are joined in order');
@@ -75,10 +71,10 @@ async function leftAlone(harness: StorageHarness): Promise<void> {
     const before = Uint8Array.from(buffer);
     const part = buffer.subarray(32, 32 + length);
     await storage.append([{ parts: [part, part], rounds: { from: length, to: length } }]);
-    const [record] = await Array.fromAsync(storage.read({ from: length, to: length }));
+    const [record] = await gather(storage.read({ from: length, to: length }));
     record?.fill(0);
     expect(isSame(buffer, before), 'neither append nor a reader that overwrites a record changes the appended bytes');
-    const [again] = await Array.fromAsync(storage.read({ from: length, to: length }));
+    const [again] = await gather(storage.read({ from: length, to: length }));
     expect(again !== undefined && isSame(again.subarray(length), part), 'a part of a buffer is stored unaltered');
   }
 }
@@ -94,7 +90,7 @@ async function large(harness: StorageHarness): Promise<void> {
     storage.append([{ parts: [big.subarray(0, 5), big.subarray(5)], rounds: { from: 4, to: 4 } }]),
   ]);
   await storage.append([recordOf(4, { from: 5, to: 5 })]);
-  const records = await Array.fromAsync(storage.read({ from: 1, to: 5 }));
+  const records = await gather(storage.read({ from: 1, to: 5 }));
   const lengths = records.map((record) => record.length);
   expect(lengths.join() === [40, length, 40, length, 40].join(), 'small and large records keep their lengths');
   expect(isSame(records[1] as Uint8Array, big) && isSame(records[3] as Uint8Array, big), 'large records are unaltered');
@@ -105,12 +101,7 @@ async function everySize(harness: StorageHarness): Promise<void> {
   const sizes = [4, 5, 63, 64, 65, 511, 513, 4_095, 4_096, 4_097, 65_535, 65_536, 65_537, 1_048_575, 1_048_577];
   for (const size of sizes) await storage.append([recordOf(size, { from: size, to: size }, size)]);
   for (const size of sizes) {
-    expectSeeds(
-      await Array.fromAsync(storage.read({ from: size, to: size })),
-      [size],
-      `a record of ${size} bytes`,
-      size,
-    );
+    expectSeeds(await gather(storage.read({ from: size, to: size })), [size], `a record of ${size} bytes`, size);
   }
 }
 

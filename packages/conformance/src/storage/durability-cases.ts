@@ -3,6 +3,7 @@ import {
   count,
   expectCode,
   expectSeeds,
+  gather,
   recordOf,
   type StorageCaseTable,
   type StorageHarness,
@@ -22,7 +23,7 @@ async function reopened(harness: StorageHarness): Promise<void> {
   }
   const { storage } = await harness.open();
   const seeds = count(1, next - 1).filter((seed) => seed % 2 === 1);
-  expectSeeds(await Array.fromAsync(storage.read({ from: 1, to: next })), seeds, 'a read by rounds after a restart');
+  expectSeeds(await gather(storage.read({ from: 1, to: next })), seeds, 'a read by rounds after a restart');
 }
 
 async function writtenOut(harness: StorageHarness): Promise<void> {
@@ -41,7 +42,7 @@ async function oncePerOpen(harness: StorageHarness): Promise<void> {
   const again = await harness.make();
   const { records } = await again.open();
   await again.append([recordOf(101)]);
-  expectSeeds(await Array.fromAsync(records), count(1, 100), 'the records that existed at open, and no later ones');
+  expectSeeds(await gather(records), count(1, 100), 'the records that existed at open, and no later ones');
 }
 
 async function largeLog(harness: StorageHarness): Promise<void> {
@@ -117,7 +118,7 @@ async function oldDamage(harness: StorageHarness): Promise<void> {
     retainedFrom > 1 && retainedFrom <= 51,
     `the damaged record is not retained, but later ones are; retainedFrom is ${retainedFrom}`,
   );
-  const retained = await Array.fromAsync(again.read({ from: retainedFrom, to: 60 }));
+  const retained = await gather(again.read({ from: retainedFrom, to: 60 }));
   expectSeeds(retained, count(retainedFrom, 60), 'all records from retainedFrom onwards');
 }
 
@@ -127,7 +128,7 @@ async function newDamage(harness: StorageHarness): Promise<void> {
   await storage.close();
   await harness.fixture.damage?.();
   const damaged = await harness.make();
-  const opened = async (): Promise<unknown> => Array.fromAsync((await damaged.open()).records);
+  const opened = async (): Promise<unknown> => gather((await damaged.open()).records);
   await expectCode(opened, 'PAXAKOS_STORAGE_CORRUPT', 'reading a log with a damaged record');
 }
 

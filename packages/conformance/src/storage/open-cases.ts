@@ -4,6 +4,7 @@ import {
   count,
   expectCode,
   expectSeeds,
+  gather,
   recordOf,
   type StorageCaseTable,
   type StorageHarness,
@@ -15,7 +16,7 @@ async function empty(harness: StorageHarness): Promise<void> {
   expect(snapshot === undefined, 'an empty location has no snapshot');
   expect(records.length === 0, 'an empty location has no records');
   expect(storage.retainedFrom === 1, 'nothing has been dropped');
-  expect((await Array.fromAsync(storage.read({ from: 1, to: 1_000 }))).length === 0, 'there is nothing to read');
+  expect((await gather(storage.read({ from: 1, to: 1_000 }))).length === 0, 'there is nothing to read');
 }
 
 async function notOpen(harness: StorageHarness): Promise<void> {
@@ -25,7 +26,7 @@ async function notOpen(harness: StorageHarness): Promise<void> {
     await expectCode(() => storage.append([recordOf(1)]), code, `append ${when}`);
     await expectCode(() => storage.saveSnapshot(snapshotOf(1, new Uint8Array(1))), code, `saveSnapshot ${when}`);
     await expectCode(() => storage.openSnapshot(), code, `openSnapshot ${when}`);
-    await expectCode(() => Array.fromAsync(storage.read({ from: 1, to: 2 })), code, `read ${when}`);
+    await expectCode(() => gather(storage.read({ from: 1, to: 2 })), code, `read ${when}`);
   };
   await check('before open');
   await storage.open();
@@ -47,11 +48,7 @@ async function openedTwice(harness: StorageHarness): Promise<void> {
   const { storage } = await harness.open();
   await expectCode(() => storage.open(), 'PAXAKOS_STORAGE_LOCKED', 'a second call to open');
   await storage.append([recordOf(1, { from: 1, to: 1 })]);
-  expectSeeds(
-    await Array.fromAsync(storage.read({ from: 1, to: 1 })),
-    [1],
-    'a read after the refusal of a second open',
-  );
+  expectSeeds(await gather(storage.read({ from: 1, to: 1 })), [1], 'a read after the refusal of a second open');
 }
 
 async function exclusive(harness: StorageHarness): Promise<void> {

@@ -1,6 +1,6 @@
 import type { RoundRange } from '@paxakos/core/contracts';
 import { expect } from '../transport/expect.ts';
-import { count, expectSeeds, recordOf, type StorageCaseTable, type StorageHarness } from './storage-harness.ts';
+import { count, expectSeeds, gather, recordOf, type StorageCaseTable, type StorageHarness } from './storage-harness.ts';
 
 /** Returns a realistic mix of round ranges to append: runs, re-proposed earlier rounds, single rounds and wide ranges. */
 function ranges(length: number): RoundRange[] {
@@ -28,33 +28,25 @@ async function byRounds(harness: StorageHarness): Promise<void> {
   ];
   for (const { from, to } of wanted) {
     const seeds = model.flatMap((rounds, index) => (rounds.from <= to && rounds.to >= from ? [index + 1] : []));
-    expectSeeds(await Array.fromAsync(storage.read({ from, to })), seeds, `the records of rounds ${from} to ${to}`);
+    expectSeeds(await gather(storage.read({ from, to })), seeds, `the records of rounds ${from} to ${to}`);
   }
 }
 
 async function withoutRounds(harness: StorageHarness): Promise<void> {
   const { storage } = await harness.open();
   await storage.append([recordOf(1), recordOf(2, { from: 5, to: 7 }), recordOf(3)]);
-  expectSeeds(await Array.fromAsync(storage.read({ from: 1, to: 100 })), [2], 'only records that concern a round');
-  expectSeeds(
-    await Array.fromAsync(storage.read({ from: 8, to: 100 })),
-    [],
-    'no record concerns round 8 or a later one',
-  );
-  expectSeeds(
-    await Array.fromAsync(storage.read({ from: 1, to: 4 })),
-    [],
-    'no record concerns round 4 or an earlier one',
-  );
-  expectSeeds(await Array.fromAsync(storage.read({ from: 6, to: 6 })), [2], 'a round in the middle of a run');
+  expectSeeds(await gather(storage.read({ from: 1, to: 100 })), [2], 'only records that concern a round');
+  expectSeeds(await gather(storage.read({ from: 8, to: 100 })), [], 'no record concerns round 8 or a later one');
+  expectSeeds(await gather(storage.read({ from: 1, to: 4 })), [], 'no record concerns round 4 or an earlier one');
+  expectSeeds(await gather(storage.read({ from: 6, to: 6 })), [2], 'a round in the middle of a run');
 }
 
 async function farRounds(harness: StorageHarness): Promise<void> {
   const { storage } = await harness.open();
   const last = Number.MAX_SAFE_INTEGER;
   await storage.append([recordOf(1, { from: last - 1, to: last }), recordOf(2, { from: 2 ** 32, to: 2 ** 32 + 1 })]);
-  expectSeeds(await Array.fromAsync(storage.read({ from: last, to: last })), [1], 'the last possible round');
-  expectSeeds(await Array.fromAsync(storage.read({ from: 2 ** 32 + 1, to: 2 ** 40 })), [2], 'rounds above 2^32');
+  expectSeeds(await gather(storage.read({ from: last, to: last })), [1], 'the last possible round');
+  expectSeeds(await gather(storage.read({ from: 2 ** 32 + 1, to: 2 ** 40 })), [2], 'rounds above 2^32');
 }
 
 async function readersAtOnce(harness: StorageHarness): Promise<void> {
@@ -62,19 +54,11 @@ async function readersAtOnce(harness: StorageHarness): Promise<void> {
   await storage.append(count(1, 2_000).map((seed) => recordOf(seed, { from: seed, to: seed })));
   const readers = count(0, 7).map(async (index) => {
     const from = 1 + index * 200;
-    expectSeeds(
-      await Array.fromAsync(storage.read({ from, to: from + 399 })),
-      count(from, from + 399),
-      `reader ${index}`,
-    );
+    expectSeeds(await gather(storage.read({ from, to: from + 399 })), count(from, from + 399), `reader ${index}`);
   });
   const appends = count(2_001, 2_500).map((seed) => storage.append([recordOf(seed, { from: seed, to: seed })]));
   await Promise.all([...readers, ...appends]);
-  expectSeeds(
-    await Array.fromAsync(storage.read({ from: 2_001, to: 3_000 })),
-    count(2_001, 2_500),
-    'appends during the reads',
-  );
+  expectSeeds(await gather(storage.read({ from: 2_001, to: 3_000 })), count(2_001, 2_500), 'appends during the reads');
 }
 
 async function stopsEarly(harness: StorageHarness): Promise<void> {
@@ -90,7 +74,7 @@ async function stopsEarly(harness: StorageHarness): Promise<void> {
   }
   storage.read({ from: 1, to: 2_000 }); // never begun
   await storage.append([recordOf(2_001, { from: 2_001, to: 2_001 })]);
-  expectSeeds(await Array.fromAsync(storage.read({ from: 2_000, to: 2_001 })), [2_000, 2_001], 'a later read');
+  expectSeeds(await gather(storage.read({ from: 2_000, to: 2_001 })), [2_000, 2_001], 'a later read');
 }
 
 export const readCases: StorageCaseTable = [

@@ -3,6 +3,7 @@ import { bytesOf, expect, isSame } from '../transport/expect.ts';
 import {
   count,
   expectSeeds,
+  gather,
   joined,
   recordOf,
   type StorageCaseTable,
@@ -30,7 +31,7 @@ async function expectRetained(storage: Storage, last: number, length: number, wh
     `retainedFrom is a round ${when}, not ${retainedFrom}`,
   );
   const seeds = retainedFrom > last ? [] : count(retainedFrom, last);
-  const records = await Array.fromAsync(storage.read({ from: retainedFrom, to: roundsMax }));
+  const records = await gather(storage.read({ from: retainedFrom, to: roundsMax }));
   expectSeeds(records, seeds, `from retainedFrom (${retainedFrom}) onwards, ${when}`, length);
 }
 
@@ -193,11 +194,8 @@ async function ranges(harness: StorageHarness): Promise<void> {
       [199_999, 200_000],
       [5, 5],
     ] as const)
-      expect(
-        isSame(joined(await Array.fromAsync(stored.read(from, to))), bytes.subarray(from, to)),
-        `${from} to ${to}${when}`,
-      );
-    expect(isSame(joined(await Array.fromAsync(stored.read())), bytes), `all bytes${when}`);
+      expect(isSame(joined(await gather(stored.read(from, to))), bytes.subarray(from, to)), `${from} to ${to}${when}`);
+    expect(isSame(joined(await gather(stored.read())), bytes), `all bytes${when}`);
     await storage.saveSnapshot(snapshotOf(2, bytesOf(10, 2)));
   }
   await stored.close();

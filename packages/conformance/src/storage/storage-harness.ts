@@ -41,9 +41,9 @@ export class StorageHarness implements AsyncDisposable {
     const storage = await this.make();
     const { records } = await storage.open();
     const stored = await storage.openSnapshot();
-    const snapshot = stored && { round: stored.round, bytes: joined(await Array.fromAsync(stored.read())) };
+    const snapshot = stored && { round: stored.round, bytes: joined(await gather(stored.read())) };
     await stored?.close();
-    return { storage, snapshot, records: await Array.fromAsync(records) };
+    return { storage, snapshot, records: await gather(records) };
   }
 
   /** Simulates a power cut. The open storages cannot be closed afterwards. */
@@ -97,6 +97,8 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array {
   }
   return bytes;
 }
+
+export const gather = (records: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> => Array.fromAsync(records);
 
 /** Fails unless the records match those generated from `seeds`, in the same order. */
 export function expectSeeds(records: readonly Uint8Array[], seeds: readonly number[], what: string, length = 40): void {
