@@ -89,6 +89,36 @@ export const questions = {
   'how do I unit test my code without starting a real cluster': ['testing', '../tutorial'],
 };
 
+/** The ranking was not developed with these questions, and their author had not seen the index. Do not tune to them. */
+export const heldOutQuestions = {
+  'how do I know which process is the leader': ['one-leader', '../reference/elections', 'operate'],
+  'what happens to a lock if the process holding it crashes': ['safe-lock', '../reference/locks', '../how-it-works'],
+  'get notified when a key changes': ['maps', '../reference/maps'],
+  'how do I upgrade without downtime': ['upgrades'],
+  'data folder keeps growing': ['sizes', '../reference/snapshots', '../troubleshooting'],
+  'why am I reading old values right after a write': ['../reference/state', '../reference/maps', 'maps'],
+  'does it work with pm2 cluster mode': ['set-ups', '../tutorial'],
+  PAXAKOS_NO_QUORUM: ['../troubleshooting', '../errors'],
+  'make keys expire after some time': ['maps', '../reference/maps'],
+  PAXAKOS_STORAGE_LOCKED: ['../troubleshooting', '../errors'],
+  'compare and swap': ['maps', '../reference/maps'],
+  holdMsMax: ['../reference/locks', 'safe-lock', '../reference/elections'],
+  'how to encrypt traffic between nodes': ['secure-the-bus', '../../packages/transport-tcp/index'],
+  'how do I make sure only one instance runs my cron job': [
+    'schedules',
+    '../../index',
+    'set-ups',
+    '../reference/schedules',
+    '../troubleshooting',
+  ],
+  'run a task every day at 9am in my time zone': ['schedules', '../reference/schedules'],
+  "nodes can't see each other in docker compose": ['../troubleshooting', 'kubernetes', 'set-ups'],
+  'kubernetes statefulset': ['kubernetes', '../../packages/cli/index'],
+  'how much data can I store': ['sizes', '../reference/limits'],
+  'let running jobs finish before the process exits': ['jobs', '../reference/replica'],
+  'limit API calls across all my servers': ['maps', 'stores', '../reference/jobs', 'jobs'],
+};
+
 /** What users paste, with the section that defines it. */
 export const names = {
   PAXAKOS_NO_LEASE: '../errors',

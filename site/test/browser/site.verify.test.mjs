@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { launchBrowser, openPage } from '@paxakos/browser';
 import test from 'ava';
 import sirv from 'sirv';
-import { names, questions, words } from './questions.mjs';
+import { heldOutQuestions, names, questions, words } from './questions.mjs';
 
 const [folder, base] = ['build/tested', '/project/'];
 const repository = 'https://git.example/owner/project';
@@ -133,6 +133,12 @@ test.serial('the search shows the answer to each usual word among its first thre
 
 test.serial('the search shows the answer to each everyday question among its first three results', async (t) => {
   t.deepEqual(await missesOf(t, questions), {});
+});
+
+test.serial('the search answers at least 17 of 20 questions that its ranking was not developed with', async (t) => {
+  const missed = Object.keys(await missesOf(t, heldOutQuestions));
+  t.log(missed);
+  t.true(Object.keys(heldOutQuestions).length - missed.length >= 17);
 });
 
 test.serial('the search shows the definition of a pasted name first, also for each error code', async (t) => {
