@@ -59,6 +59,11 @@ export const jobMutants = [
     '{ version: 0, value }',
     '{ value }',
   ]),
+  ...of('schedules/src/jobs/job-calls', 'job-conditions', [
+    'H133 a cancellation hits the plan of someone else',
+    'origin > (unlessPlannedAfter ?? origin)',
+    'origin < 0',
+  ]),
   ...of('coordination/src/maps/transactions/with-jobs', 'job-conditions', [
     'H120 a transaction with if absent revives a cancelled job',
     "run?.state === 'cancelled') return false;",

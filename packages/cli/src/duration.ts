@@ -18,12 +18,6 @@ export function durationMsOf(text: string): number {
   return ms;
 }
 
-/** Returns a positive duration in milliseconds, and `undefined` for any other text. */
-export function parseDuration(text: string): number | undefined {
-  const ms = durationMsOf(text);
-  return ms > 0 ? ms : undefined;
-}
-
 /** Formats a duration in human-readable form: 4.2 s, 3 min 5 s, 2 h 10 min, 30 d 4 h. */
 export function formatDuration(ms: number): string {
   if (ms < 59_950) return `${(ms / 1_000).toFixed(1)} s`;

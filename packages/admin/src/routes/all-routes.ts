@@ -24,6 +24,6 @@ export function allRoutes(): readonly Route[] {
     ...mapRoutes,
     ...mapTransferRoutes,
     ...stateRoutes,
-    backupRoute(),
+    backupRoute,
   ];
 }

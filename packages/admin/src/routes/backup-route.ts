@@ -34,23 +34,23 @@ async function send({ node, reply, signal }: Call): Promise<void> {
   for await (const part of snapshot) await inTimeSlice(signal, () => reply.write(part));
 }
 
-export function backupRoute(): Route {
-  let running = 0;
-  const answer = async (call: Call): Promise<void> => {
-    if (running >= backupsMax)
-      throw new Refusal('PAXAKOS_ADMIN_BUSY', `${backupsMax} backups are in progress`, 'wait, or ask another member');
-    running += 1;
-    try {
-      await send(call);
-    } catch (error) {
-      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') || error.cause === undefined) throw error;
-      call.node.host.reportError('state.freeze', error);
-      // The other members have the same state, so it is of no use to ask them.
-      const message = `${error.message}${causesText(error.message, error)}`;
-      throw new Refusal(error.code, message, 'correct the state or its freeze(), so that the codec can encode it');
-    } finally {
-      running -= 1;
-    }
-  };
-  return { method: 'GET', path: '/api/backup', access: 'token', isStream: true, answer };
+async function answer(call: Call): Promise<void> {
+  try {
+    await send(call);
+  } catch (error) {
+    if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') || error.cause === undefined) throw error;
+    call.node.host.reportError('state.freeze', error);
+    // The other members have the same state, so it is of no use to ask them.
+    const message = `${error.message}${causesText(error.message, error)}`;
+    throw new Refusal(error.code, message, 'correct the state or its freeze(), so that the codec can encode it');
+  }
 }
+
+export const backupRoute: Route = {
+  method: 'GET',
+  path: '/api/backup',
+  access: 'token',
+  isStream: true,
+  runningMax: backupsMax,
+  answer,
+};

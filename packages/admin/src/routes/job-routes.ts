@@ -54,21 +54,22 @@ export async function jobOverview(
   return { kinds: await Promise.all(summaries), hasMore: all.length > offset + limit, isStale: false };
 }
 
-async function schedulesOf(call: Call): Promise<Schedules> {
+/** Resolves to the API of schedules, once a majority has answered. */
+export async function currentSchedules(call: Call): Promise<Schedules> {
   const schedules = call.node.use('schedules');
   await call.node.demandMajority(call.signal);
   return schedules;
 }
 
 async function listKinds(call: Call): Promise<JobKindsAnswer> {
-  return { kinds: await (await schedulesOf(call)).jobKinds({ signal: call.signal }) };
+  return { kinds: await (await currentSchedules(call)).jobKinds({ signal: call.signal }) };
 }
 
 async function listJobs(call: Call): Promise<JobsAnswer> {
   const { fields, node } = call;
   const limit = fields.integer('limit', 1, pageLengthMax) ?? 100;
   const range = { ...fields.some('state', 'group'), after: fields.text('after', '') };
-  await schedulesOf(call);
+  await currentSchedules(call);
   const latestVersion = currentMaps(node.host)?.jobs.lastVersion ?? 0;
   // A few large jobs fill a page, so the portions begin small. A group's listing may repeat a job, so they are collected by key.
   const found = new Map<string, JobStatus>();
@@ -85,7 +86,7 @@ async function listJobs(call: Call): Promise<JobsAnswer> {
 async function getJob(call: Call): Promise<JobAnswer> {
   const { fields, signal } = call;
   const [kind, key] = [fields.text('kind'), fields.text('key')];
-  return { job: (await (await schedulesOf(call)).job(kind, key, { signal })) ?? null };
+  return { job: (await (await currentSchedules(call)).job(kind, key, { signal })) ?? null };
 }
 
 const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = change): Route => ({
@@ -96,7 +97,7 @@ const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = chang
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
-    const schedules = await schedulesOf(call);
+    const schedules = await currentSchedules(call);
     return {
       isChanged: await schedules[change](kind, key, { ...fields.some('if', 'state', 'unlessPlannedAfter'), signal }),
     };
@@ -110,7 +111,7 @@ const pauseRoute = (change: 'pause' | 'resume'): Route => ({
   fields: ['kind'],
   async answer(call): Promise<JobPauseAnswer> {
     const [kind, method] = [call.fields.text('kind'), `${change}Kind` as const];
-    await (await schedulesOf(call))[method](kind, { signal: call.signal });
+    await (await currentSchedules(call))[method](kind, { signal: call.signal });
     return { isPaused: change === 'pause' };
   },
 });

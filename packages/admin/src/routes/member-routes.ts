@@ -7,6 +7,7 @@ import { lackingAddress, noAddress, refuseOtherMember, unlessTaken } from '../cl
 import type { Survey } from '../cluster/survey.ts';
 import { answerOf, Refusal, Timeout } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import { isStaleNow } from './listing-routes.ts';
 import { plainCluster, plainStatus } from './without-values.ts';
 
 /** The time for which a follower waits until the leader has carried out a transfer, in milliseconds. */
@@ -237,10 +238,7 @@ export const memberRoutes: readonly Route[] = [
     method: 'GET',
     path: '/api/members',
     access: 'local',
-    async answer({ node, signal }): Promise<MembersAnswer> {
-      const isStale = !(await node.isCurrent(2 * answerMs, signal));
-      return membersAnswer({ node }, isStale);
-    },
+    answer: async (call) => membersAnswer(call, await isStaleNow(call)),
   },
   changeRoute('add', ['member'], add),
   changeRoute(

@@ -4,18 +4,9 @@ import type { OverviewSource } from '@paxakos/schedules/internal';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import { currentSchedules } from './job-routes.ts';
 import type { OverviewRange } from './overview-range.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
-
-async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
-  const schedules = await node.use('schedules').list({ signal });
-  return { schedules: hasToken ? schedules : schedules.map(plainSchedule) };
-}
-
-async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<HistoryAnswer['runs']> {
-  const runs = await call.node.use('schedules').history(name, { signal });
-  return call.hasToken ? runs : runs.map(plainRun);
-}
 
 export async function scheduleOverview(
   call: Call,
@@ -28,9 +19,10 @@ export async function scheduleOverview(
   return { ...first, schedules: first.schedules.map(plainSchedule), histories, isStale: false };
 }
 
-async function demandSchedules({ node, signal }: Call): Promise<void> {
-  node.use('schedules');
-  await node.demandMajority(signal);
+async function history(call: Call): Promise<HistoryAnswer> {
+  const name = call.fields.text('name');
+  const runs = await (await currentSchedules(call)).history(name, { signal: call.signal });
+  return { runs: call.hasToken ? runs : runs.map(plainRun) };
 }
 
 const controlRoute = (control: 'trigger' | 'pause' | 'resume'): Route => ({
@@ -39,25 +31,23 @@ const controlRoute = (control: 'trigger' | 'pause' | 'resume'): Route => ({
   access: 'token',
   fields: ['name'],
   async answer(call) {
-    const { fields, node, signal } = call;
-    const [schedules, name] = [node.use('schedules'), fields.text('name')];
-    await node.demandMajority(signal);
-    await schedules[control](name, { signal });
+    const name = call.fields.text('name');
+    await (await currentSchedules(call))[control](name, { signal: call.signal });
     return {};
   },
 });
 
 async function remove(call: Call): Promise<RemoveScheduleAnswer> {
-  const { fields, node, signal } = call;
+  const { fields, signal } = call;
   const name = fields.text('name');
-  await demandSchedules(call);
+  const schedules = await currentSchedules(call);
   try {
-    return { isRemoved: await node.use('schedules').remove(name, { signal }) };
+    return { isRemoved: await schedules.remove(name, { signal }) };
   } catch (error) {
     if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
     // `PAXAKOS_INVALID` means either that a process still runs the schedule, or that the name is unknown or invalid. Reading the history throws the
     // right error for a bad name, so the refusal below is reached only in the first case.
-    await runsOf(call, name, signal);
+    await schedules.history(name, { signal });
     const problem = `a process still runs the schedule ${showText(name)}, and would create it again`;
     throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'pause it, or first end its run() in all processes', 'none');
   }
@@ -68,22 +58,12 @@ export const scheduleRoutes: readonly Route[] = [
     method: 'GET',
     path: '/api/schedules',
     access: 'local',
-    async answer(call) {
-      await demandSchedules(call);
-      return schedulesOf(call, call.signal);
+    async answer(call): Promise<SchedulesAnswer> {
+      const schedules = await (await currentSchedules(call)).list({ signal: call.signal });
+      return { schedules: call.hasToken ? schedules : schedules.map(plainSchedule) };
     },
   },
-  {
-    method: 'GET',
-    path: '/api/schedules/history',
-    access: 'local',
-    fields: ['name'],
-    async answer(call) {
-      const name = call.fields.text('name');
-      await demandSchedules(call);
-      return { runs: await runsOf(call, name, call.signal) };
-    },
-  },
+  { method: 'GET', path: '/api/schedules/history', access: 'local', fields: ['name'], answer: history },
   ...(['trigger', 'pause', 'resume'] as const).map(controlRoute),
   { method: 'POST', path: '/api/schedules/remove', access: 'token', fields: ['name'], answer: remove },
 ];

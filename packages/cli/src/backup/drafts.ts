@@ -3,9 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { dieOf } from '../terminal/die-of-signal.ts';
-
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+import { dieOf, onSignals } from '../terminal/die-of-signal.ts';
 
 /**
  * Calls `write` with one unused temporary path (a draft) in each folder. `write` must move what it wants to keep: whatever remains at those paths is
@@ -19,25 +17,19 @@ export async function withDrafts<Result>(
   const remove = (): void => {
     for (const draft of drafts) if (existsSync(draft)) rmSync(draft, { recursive: true, force: true, maxRetries: 3 });
   };
-  const onSignal = (signal: NodeJS.Signals): void => {
+  using _ = onSignals((signal) => {
     remove();
     process.exit(dieOf(signal));
-  };
-  for (const signal of signals) process.on(signal, onSignal);
+  });
   try {
     const result = await write(drafts);
     for (const folder of new Set(folders)) {
-      const handle = await open(folder, 'r');
-      try {
-        await handle.sync();
-      } finally {
-        await handle.close();
-      }
+      await using handle = await open(folder, 'r');
+      await handle.sync();
     }
     return result;
   } finally {
     remove();
-    for (const signal of signals) process.off(signal, onSignal);
   }
 }
 

@@ -46,7 +46,7 @@ export class InputFile {
     }
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     closeSync(this.#descriptor);
   }
 }

@@ -35,19 +35,15 @@ function toFile<Result>(path: string, produce: Producer<Result>): Promise<Result
   if (!existsSync(dirname(path))) throw new UsageError(`the folder ${dirname(path)} does not exist: create it first`);
   return withDrafts([dirname(path)], async ([draft = '']) => {
     // Only the owner may read the file, because it contains user data.
-    const file = await open(draft, 'wx', 0o600);
-    try {
-      const result = await produce((chunk) => file.appendFile(chunk));
-      await giveToOwner(draft);
-      await file.sync();
-      // Give the file its final name by a hard link, which, unlike a rename, never replaces a file. If the file system has no links, rename it.
-      await link(draft, path).catch(() => {
-        refuseExisting();
-        return rename(draft, path);
-      });
-      return result;
-    } finally {
-      await file.close();
-    }
+    await using file = await open(draft, 'wx', 0o600);
+    const result = await produce((chunk) => file.appendFile(chunk));
+    await giveToOwner(draft);
+    await file.sync();
+    // Give the file its final name by a hard link, which, unlike a rename, never replaces a file. If the file system has no links, rename it.
+    await link(draft, path).catch(() => {
+      refuseExisting();
+      return rename(draft, path);
+    });
+    return result;
   });
 }

@@ -61,14 +61,10 @@ async function write(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   former: string | undefined,
 ): Promise<void> {
-  const handle = await open(path, 'wx', 0o600);
-  try {
-    await handle.writeFile(header);
-    for await (const chunk of chunks) await handle.writeFile(chunk);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(path, 'wx', 0o600);
+  await handle.writeFile(header);
+  for await (const chunk of chunks) await handle.writeFile(chunk);
+  await handle.sync();
   await shareFile(path);
   await giveToOwner(path, former);
 }

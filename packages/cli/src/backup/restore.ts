@@ -25,26 +25,22 @@ export interface RestoreArguments extends ConfirmArguments, OutputArguments {
 
 /** Restores the member of one machine into the directory that its program uses. Overwrites nothing. */
 export async function restoreOne(path: string, directory: string, given: RestoreArguments): Promise<void> {
-  const file = new BackupFile(path);
-  try {
-    const { image } = await file.check();
-    await checkTargetDirectory(directory);
-    await confirmLoss(given, image);
-    await placeBackup(file, directory);
-    const { cluster, facts, round } = image;
-    const ids = facts.members.map(({ id }) => id);
-    print(given, { cluster, round, directory, members: facts.members }, [
-      `${directory} holds the backup of round ${round}. Start the program as usual.`,
-      ...(ids.length === 1
-        ? []
-        : [
-            `The backup has the members ${ids.join(', ')}. The new cluster has those that the program lists in members.`,
-            'Restore the same backup on each of their machines. The cluster begins once all of them run.',
-          ]),
-    ]);
-  } finally {
-    file.close();
-  }
+  using file = new BackupFile(path);
+  const { image } = await file.check();
+  await checkTargetDirectory(directory);
+  await confirmLoss(given, image);
+  await placeBackup(file, directory);
+  const { cluster, facts, round } = image;
+  const ids = facts.members.map(({ id }) => id);
+  print(given, { cluster, round, directory, members: facts.members }, [
+    `${directory} holds the backup of round ${round}. Start the program as usual.`,
+    ...(ids.length === 1
+      ? []
+      : [
+          `The backup has the members ${ids.join(', ')}. The new cluster has those that the program lists in members.`,
+          'Restore the same backup on each of their machines. The cluster begins once all of them run.',
+        ]),
+  ]);
 }
 
 function confirmLoss(given: RestoreArguments, { cluster, round }: SnapshotImage): Promise<void> {
@@ -62,27 +58,23 @@ function checkFounders(folder: string, founders: readonly Founder[], drafts?: re
 /** Writes a directory for each member of a new cluster that continues from a backup. Writes all of them or none, and overwrites nothing. */
 export async function restoreAll(path: string, to: string, given: RestoreArguments): Promise<void> {
   const named = given.members === undefined ? undefined : membersOf({ name: '--members', text: given.members });
-  const file = new BackupFile(path);
-  try {
-    const { image } = await file.check();
-    const members = named ?? startedMembersOf(image);
-    if (named !== undefined) checkNamed(named, image);
-    const founders = members.map((member) => ({ member, directory: join(to, folderNameOf(member.id)) }));
-    await checkFounders(to, founders);
-    await confirmLoss(given, image);
-    await write(file, image, to, founders);
-    const written = founders.map(({ member, directory }) => ({ ...member, directory }));
-    print(given, { cluster: image.cluster, round: image.round, members: written }, [
-      ...tableOf([
-        ['MEMBER', 'ADDRESS', 'DIRECTORY'],
-        ...written.map((each) => [each.id, each.address ?? '-', each.directory]),
-      ]),
-      'Move each directory to its member, and start the members as usual. Use each directory only once.',
-      `The storage of a member must be its own directory, and not ${to}. To restore into ${to} itself, use --data.`,
-    ]);
-  } finally {
-    file.close();
-  }
+  using file = new BackupFile(path);
+  const { image } = await file.check();
+  const members = named ?? startedMembersOf(image);
+  if (named !== undefined) checkNamed(named, image);
+  const founders = members.map((member) => ({ member, directory: join(to, folderNameOf(member.id)) }));
+  await checkFounders(to, founders);
+  await confirmLoss(given, image);
+  await write(file, image, to, founders);
+  const written = founders.map(({ member, directory }) => ({ ...member, directory }));
+  print(given, { cluster: image.cluster, round: image.round, members: written }, [
+    ...tableOf([
+      ['MEMBER', 'ADDRESS', 'DIRECTORY'],
+      ...written.map((each) => [each.id, each.address ?? '-', each.directory]),
+    ]),
+    'Move each directory to its member, and start the members as usual. Use each directory only once.',
+    `The storage of a member must be its own directory, and not ${to}. To restore into ${to} itself, use --data.`,
+  ]);
 }
 
 function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void {

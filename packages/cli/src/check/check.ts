@@ -66,13 +66,9 @@ async function checkDirectory(path: string, copy: string, code: Code, given: Che
 }
 
 async function checkBackup(path: string, copy: string, code: Code): Promise<CheckResult> {
-  const file = new BackupFile(path);
-  try {
-    const { node: id, cluster } = (await file.check()).image;
-    return await runTrial({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, code, false);
-  } finally {
-    file.close();
-  }
+  using file = new BackupFile(path);
+  const { node: id, cluster } = (await file.check()).image;
+  return await runTrial({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, code, false);
 }
 
 async function runTrial(trial: Trial, code: Code, hasOutcomes: boolean): Promise<CheckResult> {

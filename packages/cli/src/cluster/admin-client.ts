@@ -5,6 +5,7 @@ import type { ErrorAnswer } from '@paxakos/admin';
 import { reasonOf } from '@paxakos/core/internal';
 import { endWithin, realTimers } from '@paxakos/core/plugin-kit';
 import { CommandError, exitCodes } from '../command-error.ts';
+import { LineSplitter, linesOf } from '../lines-of.ts';
 import type { DirectoryAccess } from './directory-access.ts';
 import { NoHostError } from './directory-socket.ts';
 import { fitsRoute } from './fits-route.ts';
@@ -175,15 +176,8 @@ export class AdminClient {
 
   /** Yields the lines of a stream. */
   async *lines<Line>(response: IncomingMessage): AsyncGenerator<Line> {
-    const decoder = new TextDecoder();
-    let begun = '';
-    for await (const chunk of this.chunks(response)) {
-      const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n');
-      const lines = [begun + first, ...others];
-      begun = lines.pop() ?? '';
-      if (begun.length > textLengthMax) throw this.#noEndpoint(response, false);
-      for (const line of lines) yield this.#parsed(line, response, false) as Line;
-    }
+    for await (const lines of linesOf(this.chunks(response), new LineSplitter(textLengthMax)))
+      for (const line of lines) yield this.#parsed(line ?? '', response, false) as Line;
   }
 
   async #send(

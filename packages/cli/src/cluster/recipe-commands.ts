@@ -21,10 +21,7 @@ async function printRecipes(given: ConnectionArguments): Promise<void> {
 
 async function printItems(recipe: string, given: ConnectionArguments & { readonly after?: string }): Promise<void> {
   const { after } = given;
-  const answer = await (await connect(given)).get<RecipeListAnswer>('/api/recipes/list', {
-    recipe,
-    ...(after && { after }),
-  });
+  const answer = await (await connect(given)).get<RecipeListAnswer>('/api/recipes/list', { recipe, after });
   const columns = [...new Set(answer.items.flatMap(({ summary }) => Object.keys(summary ?? {})))];
   const rows = answer.items.map(({ name, summary }) => [
     name,

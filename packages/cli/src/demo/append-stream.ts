@@ -35,14 +35,14 @@ export class AppendStream {
       `${url}/append`,
       { method: 'POST', agent: false, headers: { 'content-type': 'application/x-ndjson' } },
       (response) => {
-        if (response.statusCode !== 200) this.#end(`the node returned ${response.statusCode}`);
+        if (response.statusCode !== 200) this.close(`the node returned ${response.statusCode}`);
         response.on('data', (chunk: Buffer) => this.#take(chunk));
-        response.on('error', (error) => this.#end(error.message));
-        response.on('close', () => this.#end('the connection was closed'));
+        response.on('error', (error) => this.close(error.message));
+        response.on('close', () => this.close('the connection was closed'));
       },
     );
-    this.#request.on('error', (error) => this.#end(error.message));
-    this.#request.on('close', () => this.#end('the connection was closed'));
+    this.#request.on('error', (error) => this.close(error.message));
+    this.#request.on('close', () => this.close('the connection was closed'));
     this.#request.flushHeaders();
   }
 
@@ -65,11 +65,6 @@ export class AppendStream {
     this.#batch += `${JSON.stringify({ id, type, value })}\n`;
   }
 
-  /** Ends the stream, and passes the unanswered operations to `onEnd`. */
-  close(reason: string): void {
-    this.#end(reason);
-  }
-
   #flush(): void {
     if (!this.#ended) this.#request.write(this.#batch);
     this.#batch = '';
@@ -86,7 +81,8 @@ export class AppendStream {
     this.#listener.onAnswers(answers);
   }
 
-  #end(reason: string): void {
+  /** Ends the stream, and passes the unanswered operations to `onEnd`. */
+  close(reason: string): void {
     if (this.#ended) return;
     this.#ended = true;
     const unanswered = this.#open.map(({ operation }) => operation);

@@ -7,33 +7,23 @@ import type { DataDirectory } from './data-directory.ts';
 
 const waitMsMax = 3_000;
 
-/** Locks a data directory by listening on a socket in it. The lock is released when the process exits or is killed. */
-export class DemoLock {
-  readonly #server: Server;
-
-  private constructor(server: Server) {
-    this.#server = server;
+/**
+ * Locks a data directory by listening on a socket in it, until the server is closed or the process ends. Rejects with a `CommandError` if another
+ * demonstration still holds the lock after `waitMsMax`.
+ */
+export async function lockDirectory(directory: DataDirectory): Promise<Server> {
+  const path = directory.lockPath;
+  const until = performance.now() + waitMsMax;
+  while (performance.now() < until) {
+    const server = await listenAt(path);
+    if (server !== undefined) return server;
+    // Another demonstration may still be stopping. If it was killed, its socket still exists, but does not answer.
+    if (await isAnswered(path)) await sleep(100);
+    else await removeSocket(path);
   }
-
-  /** Takes the lock. Rejects with a `CommandError` if another demonstration still holds it after `waitMsMax`. */
-  static async take(directory: DataDirectory): Promise<DemoLock> {
-    const path = directory.lockPath;
-    const until = performance.now() + waitMsMax;
-    while (performance.now() < until) {
-      const server = await listenAt(path);
-      if (server !== undefined) return new DemoLock(server);
-      // Another demonstration may still be stopping. If it was killed, its socket still exists, but does not answer.
-      if (await isAnswered(path)) await sleep(100);
-      else await removeSocket(path);
-    }
-    throw new CommandError(
-      `another demonstration uses ${directory.path}: stop it, or choose another directory with --data DIR`,
-    );
-  }
-
-  async release(): Promise<void> {
-    await new Promise<void>((resolve) => this.#server.close(() => resolve()));
-  }
+  throw new CommandError(
+    `another demonstration uses ${directory.path}: stop it, or choose another directory with --data DIR`,
+  );
 }
 
 async function listenAt(path: string): Promise<Server | undefined> {

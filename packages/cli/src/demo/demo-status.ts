@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { escapeText } from '@paxakos/settings';
 import { clientCodes } from '../cluster/admin-client.ts';
 import { CommandError } from '../command-error.ts';
-import { jsonOf } from '../terminal/output.ts';
+import { countOf, jsonOf } from '../terminal/output.ts';
 import { DataDirectory, dataDefault, nodeIds } from './data-directory.ts';
-import { formatCount, formatNumber } from './demo-view.ts';
+import { formatNumber } from './demo-view.ts';
 import type { NodeStatus } from './node/node-status.ts';
 import { NodeClient } from './node-client.ts';
 
@@ -65,6 +65,6 @@ function lineOf(nodeStatus: NodeStatus): string {
   const { waitingFor } = nodeStatus;
   const names = members.map((member) => (member.votes === false ? `${member.id} (learner)` : member.id)).join(' ');
   const missing = waitingFor === undefined ? '' : `waits for ${waitingFor.join(' ')}, `;
-  const state = value === undefined ? 'no state' : `value ${value} after ${formatCount(applied, 'operation')}`;
+  const state = value === undefined ? 'no state' : `value ${value} after ${countOf(applied, 'operation')}`;
   return `${id}  ${status}, ${participation}, round ${formatNumber(round)} of ${formatNumber(committed)}, leader ${leader}, members ${names}, ${missing}${state}, process ${pid}`;
 }

@@ -32,11 +32,6 @@ export function formatNumber(count: number): string {
   return count.toLocaleString('en');
 }
 
-/** Formats a number with its noun, in the singular or the plural. */
-export function formatCount(count: number, noun: string): string {
-  return `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Describes the phase and its progress. */
 export function progressOf({ phase, acknowledged, total }: Dashboard): string {
   if (acknowledged === 0) return phase;

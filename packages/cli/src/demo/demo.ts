@@ -1,23 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../command-error.ts';
+import { countOf } from '../terminal/output.ts';
 import type { AcknowledgedOperations } from './acknowledged-operations.ts';
-import type { BusSetting } from './bus-setting.ts';
-import type { DataDirectory } from './data-directory.ts';
-import { type DemoView, formatCount, formatNumber, printable } from './demo-view.ts';
-import { FailoverBenchmark } from './failover-benchmark.ts';
-import type { NodeProcess } from './node-process.ts';
-import { generatedOperations, type OperationSource, readOperations } from './operation-source.ts';
+import { type DemoView, formatNumber, printable } from './demo-view.ts';
+import { FailoverBenchmark, type FailoverBenchmarkResult } from './failover-benchmark.ts';
+import type { NodeProcess, NodeProcessParts } from './node-process.ts';
+import { generatedOperations, readOperations } from './operation-source.ts';
 import { ProcessGroup } from './process-group.ts';
 import { isClean, type VerificationReport, verifyStates } from './verification-report.ts';
 
 /** The parts that a demonstration uses. */
-export interface DemoParts {
-  readonly directory: DataDirectory;
-  readonly bus: BusSetting;
-  /** If true, the nodes detect a dead leader sooner. */
-  readonly isFast: boolean;
-  /** If true, the nodes serve the status page. */
-  readonly hasPage: boolean;
+export interface DemoParts extends NodeProcessParts {
   readonly acknowledgedOperations: AcknowledgedOperations;
   readonly view: DemoView;
   /** The prefix of the ids of generated operations. It is different in each run. */
@@ -38,27 +31,11 @@ export interface DemoWork {
 }
 
 /** The result of a demonstration. `print` writes it as JSON. */
-export interface DemoResult {
-  /** Operations acknowledged in this run. */
-  readonly acknowledged: number;
-  /** Operations that were acknowledged in this run or an earlier one, but are missing from at least one state. */
-  readonly lost: number;
-  readonly appliedTwice: number;
-  readonly altered: number;
-  /** The median time from a kill until a new append succeeds, in milliseconds. */
-  readonly leaderlessMs: number;
-  /** The longest time from a kill until a new append succeeds, in milliseconds. */
-  readonly leaderlessMsMax: number;
-  readonly appendsPerSecond: number;
-  readonly equal: boolean;
-  readonly kills: number;
+export interface DemoResult extends FailoverBenchmarkResult, Omit<VerificationReport, 'operations' | 'rememberedFrom'> {
   /** The number of input lines refused because they were invalid or reused another operation's id. */
   readonly invalid: number;
   /** Operations that were acknowledged in earlier runs. They are checked as well. */
   readonly acknowledgedBefore: number;
-  /** Acknowledged operations that cannot be checked, because they are too old for the states to remember. */
-  readonly forgotten: number;
-  readonly value: number;
 }
 
 const restartMs = 1_000;
@@ -127,7 +104,10 @@ export class Demo {
 
   async #run(options: DemoWork): Promise<DemoResult> {
     const { directory, acknowledgedOperations, runId } = this.#parts;
-    const source = await this.#sourceOf(options);
+    const source =
+      options.input === undefined
+        ? generatedOperations(options.operations, runId)
+        : await readOperations(options.input, runId, (line, reason) => this.#onInvalid(line, reason));
     await this.#group.start(() => this.#draw());
     for (const { id, pid, client } of this.#group.nodes) this.#say(`${id} serves ${client?.url} (process ${pid})`);
     const acknowledgedBefore = acknowledgedOperations.size;
@@ -147,28 +127,19 @@ export class Demo {
     this.#enter('appending');
     const measured = await benchmark.run();
     this.#say(
-      `${formatCount(measured.acknowledged, 'operation')} acknowledged, ${formatNumber(measured.appendsPerSecond)} per second`,
+      `${countOf(measured.acknowledged, 'operation')} acknowledged, ${formatNumber(measured.appendsPerSecond)} per second`,
     );
     const report = await this.#verify();
     this.hasPassed = isClean(report);
     const { lost, appliedTwice, altered, equal, forgotten, value, rememberedFrom } = report;
-    const count = formatCount(acknowledgedOperations.size - forgotten, 'acknowledged operation');
+    const count = countOf(acknowledgedOperations.size - forgotten, 'acknowledged operation');
     if (!this.hasPassed) this.#say(`the check FAILED: examine the data in ${directory.path}`);
     else this.#say(`checked: the three states are equal, and contain ${count}, each exactly once`);
     if (rememberedFrom !== undefined) await acknowledgedOperations.forgetBefore(rememberedFrom);
     if (forgotten > 0)
-      this.#say(`not checked: ${formatCount(forgotten, 'older operation')}, which the states no longer remember`);
+      this.#say(`not checked: ${countOf(forgotten, 'older operation')}, which the states no longer remember`);
     const invalid = this.#invalid;
     return { ...measured, lost, appliedTwice, altered, equal, invalid, acknowledgedBefore, forgotten, value };
-  }
-
-  async #sourceOf({ input, operations }: DemoWork) {
-    const { runId } = this.#parts;
-    const source: OperationSource =
-      input === undefined
-        ? generatedOperations(operations, runId)
-        : await readOperations(input, runId, ({ line, reason }) => this.#onInvalid(line, reason));
-    return source;
   }
 
   /** Checks that every operation acknowledged in an earlier run still exists, no matter how that run ended. */
@@ -176,12 +147,10 @@ export class Demo {
     const report = await this.#verify();
     const { lost, forgotten, rememberedFrom } = report;
     if (!isClean(report)) {
-      const before = formatCount(acknowledgedBefore, 'operation');
+      const before = countOf(acknowledgedBefore, 'operation');
       this.#say(`LOST ${formatNumber(lost)} of ${before} that earlier runs acknowledged (${JSON.stringify(report)})`);
     } else {
-      this.#say(
-        `lost none of ${formatCount(acknowledgedBefore - forgotten, 'operation')} that earlier runs acknowledged`,
-      );
+      this.#say(`lost none of ${countOf(acknowledgedBefore - forgotten, 'operation')} that earlier runs acknowledged`);
     }
     if (rememberedFrom !== undefined) await this.#parts.acknowledgedOperations.forgetBefore(rememberedFrom);
   }
@@ -199,7 +168,7 @@ export class Demo {
       const size = Math.round((states[0]?.length ?? 0) / 1_024);
       if ((await this.#group.waitUntilCaughtUp()) !== applied) continue;
       this.#say(
-        `all nodes have applied ${formatCount(applied, 'operation')}; comparing states of ${formatNumber(size)} KiB`,
+        `all nodes have applied ${countOf(applied, 'operation')}; comparing states of ${formatNumber(size)} KiB`,
       );
       return verifyStates(states, this.#parts.acknowledgedOperations.entries);
     }

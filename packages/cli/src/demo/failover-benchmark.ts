@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../command-error.ts';
+import { countOf } from '../terminal/output.ts';
 import type { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { CalculatorOperation } from './calculator/calculator-operation.ts';
-import { formatCount, formatNumber } from './demo-view.ts';
+import { formatNumber } from './demo-view.ts';
 import { LoadGenerator, type LoadListener } from './load-generator.ts';
 import type { Answer } from './node/answer.ts';
 import type { NodeProcess } from './node-process.ts';
@@ -49,12 +50,12 @@ export class FailoverBenchmark {
   readonly #parts: FailoverBenchmarkParts;
   readonly #load: LoadGenerator;
   readonly #kills: number;
-  readonly #total: number | undefined;
+  readonly total: number | undefined;
   readonly #failovers: Failover[] = [];
   #killAfter: number;
   #probes = 0;
   #hasReportedMove = false;
-  #acknowledged = 0;
+  acknowledged = 0;
   /** `true` from a kill until the killed process is ready again. */
   #isDown = false;
 
@@ -65,25 +66,17 @@ export class FailoverBenchmark {
   ) {
     this.#parts = parts;
     this.#kills = kills;
-    this.#total = kills > 1 ? undefined : source.total;
-    this.#killAfter = this.#total === undefined ? killAfterUnknown : Math.max(1, Math.floor(this.#total / 2));
+    this.total = kills > 1 ? undefined : source.total;
+    this.#killAfter = this.total === undefined ? killAfterUnknown : Math.max(1, Math.floor(this.total / 2));
     const isOver = (): boolean => this.#failovers.length === kills && this.#failovers.at(-1)?.endedMs !== undefined;
     const lasting = kills > 1 ? endlessOperations(isOver, parts.runId) : source;
     this.#load = this.#newLoad(lasting, ({ id }, answer) => {
       parts.acknowledgedOperations.add(id, acknowledgementOf(answer));
-      this.#acknowledged += 1;
-      if (this.#acknowledged < this.#killAfter || this.#isDown || this.#failovers.length === kills) return;
+      this.acknowledged += 1;
+      if (this.acknowledged < this.#killAfter || this.#isDown || this.#failovers.length === kills) return;
       const node = this.#parts.group.lastKnownLeader;
       if (node !== undefined && this.#parts.group.canSpare(node)) this.#kill(node);
     });
-  }
-
-  get acknowledged(): number {
-    return this.#acknowledged;
-  }
-
-  get total(): number | undefined {
-    return this.#total;
   }
 
   async run(): Promise<FailoverBenchmarkResult> {
@@ -96,8 +89,8 @@ export class FailoverBenchmark {
     await Promise.all(this.#failovers.flatMap(({ restarted }) => restarted ?? []));
     const times = this.#failovers.map(({ endedMs = 0 }) => Math.round(endedMs * 10) / 10).sort((a, b) => a - b);
     return {
-      acknowledged: this.#acknowledged,
-      appendsPerSecond: Math.round(this.#acknowledged / seconds),
+      acknowledged: this.acknowledged,
+      appendsPerSecond: Math.round(this.acknowledged / seconds),
       leaderlessMs: times[Math.floor(times.length / 2)] ?? 0,
       leaderlessMsMax: times.at(-1) ?? 0,
       kills: this.#kills,
@@ -117,16 +110,16 @@ export class FailoverBenchmark {
   #newLoad(source: OperationSource, onAcknowledged: LoadListener['onAcknowledged']): LoadGenerator {
     const { group, say, onInvalid } = this.#parts;
     const listener: LoadListener = {
-      onAcknowledged: (operation, answer, node) => {
+      onAcknowledged: (operation, answer) => {
         this.#hasReportedMove = false;
-        onAcknowledged(operation, answer, node);
+        onAcknowledged(operation, answer);
       },
       onRefused: ({ line = 0 }, { reason = '' }) => onInvalid(line, reason),
       onMove: (from, reason, unanswered) => {
         if (unanswered === 0 || this.#hasReportedMove) return;
         // If several nodes fail one after another, only the first failure is reported.
         this.#hasReportedMove = true;
-        say(`no answer from ${from.id} to ${formatCount(unanswered, 'append')} (${reason}): retrying`);
+        say(`no answer from ${from.id} to ${countOf(unanswered, 'append')} (${reason}): retrying`);
       },
     };
     return new LoadGenerator(group, source, listener);
@@ -185,7 +178,7 @@ export class FailoverBenchmark {
     await sleep(downMsMin);
     while (failover.endedMs === undefined) await sleep(20);
     await node.start();
-    this.#killAfter = this.#acknowledged + killAfterUnknown;
+    this.#killAfter = this.acknowledged + killAfterUnknown;
     this.#isDown = false;
     this.#parts.say(`${node.id} is up again (process ${node.pid})`);
   }

@@ -16,7 +16,7 @@ const pauseMs = 20;
 
 /** Receives the progress of a load. */
 export interface LoadListener {
-  onAcknowledged(operation: NumberedOperation, answer: Answer, node: NodeProcess): void;
+  onAcknowledged(operation: NumberedOperation, answer: Answer): void;
   /** Called when an operation was refused permanently. */
   onRefused(operation: NumberedOperation, answer: Answer): void;
   /** Called when the load stops using a node. `unanswered` is the number of operations that must be sent again. */
@@ -92,7 +92,7 @@ export class LoadGenerator {
     let failure: Answer | undefined;
     try {
       for (const { operation, answer } of answers) {
-        if (answer.error === undefined) this.#listener.onAcknowledged(operation, answer, node);
+        if (answer.error === undefined) this.#listener.onAcknowledged(operation, answer);
         else if (answer.error === 'INVALID' || answer.error === 'ID_TAKEN') this.#listener.onRefused(operation, answer);
         else {
           this.#again.push(operation);

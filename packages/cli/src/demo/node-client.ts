@@ -1,4 +1,4 @@
-import { Agent, request } from 'node:http';
+import { Agent, type IncomingMessage, type RequestOptions, request } from 'node:http';
 import type { CalculatorOperation } from './calculator/calculator-operation.ts';
 import type { Answer } from './node/answer.ts';
 import type { NodeStatus } from './node/node-status.ts';
@@ -13,52 +13,32 @@ export class NodeClient {
   }
 
   async status(timeoutMs = 5_000): Promise<NodeStatus> {
-    return JSON.parse((await this.#get('/status', timeoutMs)).toString()) as NodeStatus;
+    return JSON.parse(String(await this.#send('/status', { signal: AbortSignal.timeout(timeoutMs) })));
   }
 
   /** Resolves to the bytes of the whole state. */
   state(timeoutMs = 120_000): Promise<Buffer> {
-    return this.#get('/state', timeoutMs);
+    return this.#send('/state', { signal: AbortSignal.timeout(timeoutMs) });
   }
 
   /** Appends one operation over a separate connection. Rejects if the append fails. */
-  append(operation: CalculatorOperation): Promise<Answer> {
-    const options = { method: 'POST', agent: false, headers: { 'content-type': 'application/json' } } as const;
-    return new Promise((resolve, reject) => {
-      const outgoing = request(`${this.url}/append`, options, (response) => {
-        let text = '';
-        response.setEncoding('utf8').on('data', (part: string) => {
-          text += part;
-        });
-        response.on('error', reject);
-        response.on('end', () => {
-          if (response.statusCode === 200) resolve(JSON.parse(text) as Answer);
-          else reject(new Error(`/append returned ${response.statusCode}: ${text.slice(0, 300)}`));
-        });
-      });
-      outgoing.on('error', reject).end(JSON.stringify(operation));
-    });
+  async append(operation: CalculatorOperation): Promise<Answer> {
+    const options = { method: 'POST', agent: false, headers: { 'content-type': 'application/json' } };
+    return JSON.parse(String(await this.#send('/append', options, JSON.stringify(operation))));
   }
 
   close(): void {
     this.#agent.destroy();
   }
 
-  #get(path: string, timeoutMs: number): Promise<Buffer> {
-    return new Promise((resolve, reject) => {
-      const signal = AbortSignal.timeout(timeoutMs);
-      const outgoing = request(`${this.url}${path}`, { agent: this.#agent, signal }, (response) => {
-        const chunks: Buffer[] = [];
-        response.on('data', (chunk: Buffer) => chunks.push(chunk));
-        response.on('error', reject);
-        response.on('close', () => reject(new Error(`the response to ${path} ended early`)));
-        response.on('end', () => {
-          const bytes = Buffer.concat(chunks);
-          if (response.statusCode === 200) resolve(bytes);
-          else reject(new Error(`${path} returned ${response.statusCode}: ${bytes.subarray(0, 300).toString()}`));
-        });
-      });
-      outgoing.on('error', reject).end();
+  async #send(path: string, options: RequestOptions, body?: string): Promise<Buffer> {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request(`${this.url}${path}`, { agent: this.#agent, ...options }, resolve)
+        .on('error', reject)
+        .end(body);
     });
+    const bytes = Buffer.concat(await response.toArray());
+    if (response.statusCode === 200) return bytes;
+    throw new Error(`${path} returned ${response.statusCode}: ${bytes.subarray(0, 300)}`);
   }
 }

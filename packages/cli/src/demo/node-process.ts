@@ -37,10 +37,7 @@ export interface NodeProcessParts {
 /** One node in a separate process that can be killed and restarted. */
 export class NodeProcess {
   readonly id: string;
-  readonly #directory: DataDirectory;
-  readonly #bus: BusSetting;
-  readonly #isFast: boolean;
-  readonly #hasPage: boolean;
+  readonly #parts: NodeProcessParts;
   readonly #listener: NodeProcessListener;
   #child: ChildProcess | undefined;
   #client: NodeClient | undefined;
@@ -55,12 +52,9 @@ export class NodeProcess {
   page: string | undefined;
   appendsPerSecond = 0;
 
-  constructor(id: string, { directory, bus, isFast, hasPage }: NodeProcessParts, listener: NodeProcessListener) {
-    this.#isFast = isFast;
-    this.#hasPage = hasPage;
+  constructor(id: string, parts: NodeProcessParts, listener: NodeProcessListener) {
     this.id = id;
-    this.#directory = directory;
-    this.#bus = bus;
+    this.#parts = parts;
     this.#listener = listener;
   }
 
@@ -89,7 +83,7 @@ export class NodeProcess {
       if (refusal === undefined) return;
       const isOfBus = refusal.code === 'PAXAKOS_TRANSPORT';
       // If an earlier demonstration was killed, its nodes briefly keep holding the storage and the sockets.
-      const isHeld = refusal.code === 'PAXAKOS_STORAGE_LOCKED' || (isOfBus && this.#bus.isListenedAt);
+      const isHeld = refusal.code === 'PAXAKOS_STORAGE_LOCKED' || (isOfBus && this.#parts.bus.isListenedAt);
       if (isOfBus && this.#hasServed) this.#listener.onEvent(this.id, `${refusal.reason}; retrying`);
       else if (!isHeld || performance.now() > until) throw this.#refused(refusal);
       await sleep(isHeld ? heldWaitMs : busWaitMs);
@@ -98,27 +92,14 @@ export class NodeProcess {
 
   #refused({ code, reason }: Refusal): CommandError {
     const isOfBus = code === 'PAXAKOS_TRANSPORT' || code === 'PAXAKOS_INVALID';
-    return isOfBus ? this.#bus.error(reason) : new CommandError(`${this.id} cannot start: ${reason}`);
+    return isOfBus ? this.#parts.bus.error(reason) : new CommandError(`${this.id} cannot start: ${reason}`);
   }
 
   async #fork(): Promise<Refusal | undefined> {
-    const child = fork(
-      programPath,
-      [
-        'node',
-        '--id',
-        this.id,
-        '--data',
-        this.#directory.path,
-        ...(this.#isFast ? ['--fast'] : []),
-        `--page=${this.#hasPage}`,
-      ],
-      {
-        stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-        execArgv: [],
-        env: { ...process.env, [busVariable]: this.#bus.addressIn(this.#directory) },
-      },
-    );
+    const { bus, directory, hasPage, isFast } = this.#parts;
+    const args = ['node', '--id', this.id, '--data', directory.path, `--fast=${isFast}`, `--page=${hasPage}`];
+    const env = { ...process.env, [busVariable]: bus.addressIn(directory) };
+    const child = fork(programPath, args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], execArgv: [], env });
     this.#child = child;
     this.#isExpected = false;
     this.#errors = '';

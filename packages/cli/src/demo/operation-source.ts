@@ -7,12 +7,6 @@ import { type Line, lineBytesMax, linesOf } from '../lines-of.ts';
 import type { CalculatorOperation, OperationType } from './calculator/calculator-operation.ts';
 import { parseOperation } from './calculator/parse-operation.ts';
 
-/** A line of the input that is not an operation. */
-export interface InvalidLine {
-  readonly line: number;
-  readonly reason: string;
-}
-
 /** An operation, with the number of its line in the input. */
 export type NumberedOperation = CalculatorOperation & { readonly line?: number };
 
@@ -81,7 +75,7 @@ function generated(id: string): CalculatorOperation {
 export async function readOperations(
   path: string,
   runId: string,
-  onInvalid: (invalid: InvalidLine) => void,
+  onInvalid: (line: number, reason: string) => void,
 ): Promise<OperationSource> {
   const isFile = path !== '-' && (await isRegular(path));
   const total = isFile ? await countLines(path) : undefined;
@@ -99,7 +93,7 @@ export async function readOperations(
             ? { reason: `it is longer than ${lineBytesMax} bytes` }
             : parseOperation(text, () => `${runId}-${line}`);
         if ('operation' in parsed && parsed.operation !== undefined) operations.push({ ...parsed.operation, line });
-        else onInvalid({ line, reason: parsed.reason ?? '' });
+        else onInvalid(line, parsed.reason ?? '');
       }
       yield operations;
     }

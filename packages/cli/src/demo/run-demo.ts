@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { CommandError, UsageError } from '../command-error.ts';
-import { dieOf } from '../terminal/die-of-signal.ts';
+import { dieOf, onSignals } from '../terminal/die-of-signal.ts';
 import { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { BusSetting } from './bus-setting.ts';
 import { DataDirectory } from './data-directory.ts';
 import { Demo, type DemoWork } from './demo.ts';
-import { DemoLock } from './demo-lock.ts';
+import { lockDirectory } from './demo-lock.ts';
 import { type DemoView, printable } from './demo-view.ts';
 import { PlainView } from './plain-view.ts';
 import { TerminalView } from './terminal-view.ts';
@@ -38,13 +38,9 @@ export async function runDemo(options: DemoOptions): Promise<number> {
   try {
     const directory = new DataDirectory(options.data);
     await options.bus.check(directory);
-    const lock = await orUnusable(options, DemoLock.take(directory));
-    try {
-      if (options.fresh) await orUnusable(options, directory.clear());
-      return await runIn(directory, options, view);
-    } finally {
-      await lock.release();
-    }
+    await using _ = await orUnusable(options, lockDirectory(directory));
+    if (options.fresh) await orUnusable(options, directory.clear());
+    return await runIn(directory, options, view);
   } catch (error) {
     view.close();
     console.error(error instanceof CommandError ? `paxakos demo: ${printable(error.message)}` : error);
@@ -65,7 +61,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
   });
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   let signals = 0;
-  const onSignal = (signal: NodeJS.Signals): void => {
+  using _ = onSignals((signal) => {
     signals += 1;
     if (signals > 1) {
       demo.kill();
@@ -73,9 +69,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     }
     view.event(`${signal}: stopping; a second signal stops immediately`);
     interrupted.resolve(signal);
-  };
-  const names = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const name of names) process.on(name, onSignal);
+  });
   const onExit = (): void => demo.kill();
   process.on('exit', onExit);
   try {
@@ -88,7 +82,6 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     demo.kill();
     await acknowledgedOperations.close();
     process.off('exit', onExit);
-    for (const name of names) process.off(name, onSignal);
   }
 }
 

@@ -1,5 +1,6 @@
 import type { SimulationResult } from '@paxakos/simulator';
-import { formatCount, formatNumber } from '../demo/demo-view.ts';
+import { formatNumber } from '../demo/demo-view.ts';
+import { countOf } from '../terminal/output.ts';
 import { replayCommand } from './replay-command.ts';
 import type { RunSettings } from './run-settings.ts';
 
@@ -22,7 +23,7 @@ export function failureText(result: SimulationResult, settings: RunSettings, lin
     ...more.map((line) => `    ${line.trim()}`),
     `  replay: ${replayCommand(result, settings)}`,
     ...factsOf(result),
-    `  the last ${formatCount(last.length, 'line')} of the transcript (simulated ms; a2 is the second process of node a):`,
+    `  the last ${countOf(last.length, 'line')} of the transcript (simulated ms; a2 is the second process of node a):`,
     ...last,
   ].join('\n');
 }
@@ -44,7 +45,7 @@ function factsOf(result: SimulationResult): string[] {
   const positions = positionsIn(result);
   return [
     `  ${formatNumber(events)} events in ${formatNumber(atMs)} simulated ms; fingerprint ${fingerprint}`,
-    `  ${formatCount(faults.length, 'fault')}${faults.length === 0 ? '' : ', with their positions for --keep:'}`,
+    `  ${countOf(faults.length, 'fault')}${faults.length === 0 ? '' : ', with their positions for --keep:'}`,
     ...faults.map((fault, index) => `  ${String(positions[index]).padStart(4)}  ${fault}`),
   ];
 }

@@ -23,15 +23,7 @@ export interface FinishedCampaign extends CampaignEnd {
 }
 
 /** Runs many seeds in several threads. Ends early if time runs out, if `signal` is aborted, or after ten failures. */
-export async function runCampaign(
-  task: CampaignTask,
-  progress: CampaignProgress,
-  signal: AbortSignal,
-): Promise<FinishedCampaign> {
-  return await new Campaign(task, progress, signal).run();
-}
-
-class Campaign {
+export class Campaign {
   readonly #task: CampaignTask;
   readonly #progress: CampaignProgress;
   readonly #tally: Tally;
@@ -108,7 +100,7 @@ class Campaign {
     this.#reruns.set(seed, { repeats, shrunk: undefined });
     if (this.#task.shrinks && repeats) {
       this.#progress.event(`seed ${seed}: looking for fewer faults`);
-      this.#reruns.set(seed, { repeats, shrunk: await worker.shrink(seed) });
+      this.#reruns.set(seed, { repeats, shrunk: await worker.run(seed, true) });
     }
     this.#workers.delete(worker);
     await worker.close();

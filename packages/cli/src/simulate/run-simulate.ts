@@ -1,13 +1,11 @@
-import { dieOf } from '../terminal/die-of-signal.ts';
+import { dieOf, onSignals } from '../terminal/die-of-signal.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { failureText } from './failure-text.ts';
-import { type FinishedCampaign, runCampaign } from './run-campaign.ts';
+import { Campaign, type FinishedCampaign } from './run-campaign.ts';
 import { runReplay } from './run-replay.ts';
 import { type CampaignTask, type SimulateArguments, simulateTask } from './simulate-task.ts';
 import { simulationOptionsOf } from './simulation-options-of.ts';
 import { hasPassed, summaryText, wasOnlyInterrupted } from './summary.ts';
-
-const signals = ['SIGINT', 'SIGTERM'] as const;
 
 /** Runs `paxakos simulate`. Resolves to the exit code. */
 export async function runSimulate(given: SimulateArguments): Promise<number> {
@@ -17,18 +15,17 @@ export async function runSimulate(given: SimulateArguments): Promise<number> {
   const { requires } = await simulationOptionsOf(asked.settings);
   const task: CampaignTask = requires === undefined ? asked : { ...asked, requires };
   const interruption = new AbortController();
-  let signal: (typeof signals)[number] | undefined;
+  let signal: NodeJS.Signals | undefined;
   const progress = new CampaignProgress(process.stderr);
-  const interrupt = (name: (typeof signals)[number]) => {
+  const interrupt = (name: NodeJS.Signals) => {
     if (signal !== undefined) process.exit(dieOf(name));
     signal = name;
     progress.event('interrupted: waiting for the runs in progress; a second signal ends them immediately');
     interruption.abort();
   };
-  for (const name of signals) process.on(name, interrupt);
+  using _ = onSignals(interrupt, ['SIGINT', 'SIGTERM']);
   progress.event(beginning(task));
-  const end = await runCampaign(task, progress, interruption.signal);
-  for (const name of signals) process.off(name, interrupt);
+  const end = await new Campaign(task, progress, interruption.signal).run();
   for (const text of failureTexts(task, end)) console.log(`${text}\n`);
   console.log(summaryText(task, end));
   if (hasPassed(task, end)) return 0;

@@ -20,33 +20,24 @@ export class SeedWorker {
     this.#worker.on('exit', (code) => this.#over(`its thread ended with exit code ${code}`));
   }
 
-  /** Runs a seed. Rejects with a `CommandError` if the run does not finish, or if the module's options are invalid. */
-  run(seed: number): Promise<SimulationResult> {
-    return this.#ask({ seed, shrinks: false });
-  }
-
-  /**
-   * Searches for a smaller set of faults that still makes the seed fail, and resolves to the result of that smaller run. Rejects for the
-   * same reasons as `run`.
-   */
-  shrink(seed: number): Promise<SimulationResult> {
-    return this.#ask({ seed, shrinks: true });
-  }
-
   /** Ends the thread, even during a run. */
   async close(): Promise<void> {
     await this.#worker.terminate();
   }
 
-  async #ask(request: SeedRequest): Promise<SimulationResult> {
+  /**
+   * Runs a seed. With `shrinks`, resolves to the run with the fewest faults that still fails. Rejects with a `CommandError` if the run does not
+   * finish, or if the module's options are invalid.
+   */
+  async run(seed: number, shrinks = false): Promise<SimulationResult> {
     const report = await new Promise<SeedReport>((resolve) => {
       if (this.#end !== undefined) return resolve({ problem: this.#end, isInvalid: false });
       this.#answer = resolve;
-      this.#worker.postMessage(request);
+      this.#worker.postMessage({ seed, shrinks } satisfies SeedRequest);
     });
     if ('result' in report) return report.result;
     if (report.isInvalid) throw new UsageError(`--state is ${this.#settings.state}: ${report.problem}`);
-    throw new CommandError(`seed ${request.seed} did not finish (${report.problem}): run it alone with --seed`);
+    throw new CommandError(`seed ${seed} did not finish (${report.problem}): run it alone with --seed`);
   }
 
   #over(problem: string): void {

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { type ProfileName, profileNames } from '@paxakos/simulator';
 import { refuseAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
-import { parseDuration } from '../duration.ts';
+import { durationMsOf } from '../duration.ts';
 import type { RunSettings } from './run-settings.ts';
 
 const seedsDefault = 1_000;
@@ -79,8 +79,8 @@ function campaignOf(given: SimulateArguments, settings: RunSettings): CampaignTa
   refuseOptions(given, ['keep', 'trace'], 'needs a single run', 'select the run with --seed');
   if (isEndless) refuseOptions(given, ['seeds', 'time'], 'cannot be combined with --endless', 'leave out one of them');
   refuseAmbiguity('--time', time ?? '');
-  const timeMs = time === undefined ? Number.POSITIVE_INFINITY : parseDuration(time);
-  if (timeMs === undefined || (timeMs > timeMsMax && time !== undefined))
+  const timeMs = time === undefined ? Number.POSITIVE_INFINITY : durationMsOf(time);
+  if (time !== undefined && !(timeMs > 0 && timeMs <= timeMsMax))
     throw new UsageError(`--time is ${time}: use a duration such as 90s, 10m or 1.5h, at most 500h`);
   const from = integer('from', given.from ?? '0', 0, Number.MAX_SAFE_INTEGER);
   const most = Math.min(Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER - from + 1);

@@ -1,6 +1,7 @@
 import { beyondHealingMax, branches } from '@paxakos/simulator';
-import { formatCount, formatNumber } from '../demo/demo-view.ts';
+import { formatNumber } from '../demo/demo-view.ts';
 import { formatDuration } from '../duration.ts';
+import { countOf } from '../terminal/output.ts';
 import type { CampaignTask } from './simulate-task.ts';
 import type { Tally } from './tally.ts';
 
@@ -37,16 +38,12 @@ export function wasOnlyInterrupted(task: CampaignTask, end: CampaignEnd): boolea
   return end.isInterrupted && !hasFailed(task, end);
 }
 
-function mostBeyondHealing({ settings }: CampaignTask, runs: number): number {
-  return beyondHealingMax(runs, settings.profile);
-}
-
 function hasFailed(task: CampaignTask, { tally }: CampaignEnd): boolean {
   const { beyondHealing, failures, runs } = tally;
   return (
     failures.length > 0 ||
     (unmetBranches(task, tally) ?? []).length > 0 ||
-    beyondHealing > mostBeyondHealing(task, runs)
+    beyondHealing > beyondHealingMax(runs, task.settings.profile)
   );
 }
 
@@ -66,10 +63,10 @@ export function summaryText(task: CampaignTask, end: CampaignEnd): string {
     hasPassed(task, end) ? 'passed' : verdict,
     `  seeds       ${formatNumber(runs)} from ${task.from}: ${formatNumber(runs - failures.length)} passed, ${formatNumber(failures.length)} failed`,
     `  appends     ${millions(appends)} million tried, ${millions(committed)} million acknowledged`,
-    `  rates       ${formatNumber(Math.round(appends / seconds))} appends/s, ${(runs / seconds).toFixed(2)} seeds/s; ${formatDuration(elapsedMs)} with ${formatCount(task.jobs, 'job')}`,
+    `  rates       ${formatNumber(Math.round(appends / seconds))} appends/s, ${(runs / seconds).toFixed(2)} seeds/s; ${formatDuration(elapsedMs)} with ${countOf(task.jobs, 'job')}`,
     `  simulated   ${formatDuration(worldMs)} of simulated time, ${millions(events)} million events`,
-    ...healingLines(tally, mostBeyondHealing(task, runs)),
-    `  undecided   ${formatCount(tally.undecided, 'object')} had a history that was too long to decide whether it is linearizable`,
+    ...healingLines(tally, beyondHealingMax(runs, task.settings.profile)),
+    `  undecided   ${countOf(tally.undecided, 'object')} had a history that was too long to decide whether it is linearizable`,
   ];
   if (unfinished.length > 0) lines.push(`  unfinished  ${unfinished.join(', ')}: started, but not finished`);
   return [...lines, ...coverageLines(task, tally)].join('\n');
@@ -79,7 +76,7 @@ function healingLines({ beyondHealing, healingTimes }: Tally, most: number): str
   const tooMany = beyondHealing > most ? `, but at most ${most} may end in this way` : '';
   const [median, worst] = [healingTimes.within(0.5), healingTimes.within(1)];
   const lines = [
-    `  healing     ${formatCount(beyondHealing, 'run')} ended because too many disks were lost to continue${tooMany}`,
+    `  healing     ${countOf(beyondHealing, 'run')} ended because too many disks were lost to continue${tooMany}`,
   ];
   if (median !== undefined && worst !== undefined)
     lines.push(

@@ -14,8 +14,6 @@ export class Tally {
   readonly healingTimes: HealingTimes = new HealingTimes();
   runs = 0;
   beyondHealing = 0;
-  faultsMs = 0;
-  judgedMs = 0;
   undecided = 0;
   appends = 0;
   committed = 0;
@@ -51,8 +49,6 @@ export class Tally {
   #count(result: SimulationResult): void {
     if (this.hasEnough) return;
     this.runs += 1;
-    this.faultsMs += result.faultsMs;
-    this.judgedMs += result.judgedMs;
     this.undecided += result.undecided;
     this.appends += result.appends;
     this.committed += result.committed;

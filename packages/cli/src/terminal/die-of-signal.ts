@@ -13,3 +13,12 @@ export function dieOf(signal: NodeJS.Signals): number {
   process.on('exit', (actual) => actual === code && process.removeAllListeners(signal).kill(process.pid, signal));
   return code;
 }
+
+/** Calls `listener` for each of these signals, until the result is disposed. */
+export function onSignals(
+  listener: (signal: NodeJS.Signals) => void,
+  signals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'],
+): Disposable {
+  for (const signal of signals) process.on(signal, listener);
+  return { [Symbol.dispose]: () => signals.forEach((signal) => void process.off(signal, listener)) };
+}

@@ -118,15 +118,13 @@ test('map import: reads UTF-16 with a byte order mark, and names the first line 
   ];
   for (const [parts, message] of inputs) {
     writeFileSync(file, Buffer.concat(parts));
-    const input = new MapFile(file);
+    using input = new MapFile(file);
     await t.throwsAsync(Readable.from(input.batches()).toArray(), { message });
-    input.close();
   }
   for (const marked of [utf16(`\ufeff${accented}`), utf16(`\ufeff${accented}`).swap16()]) {
     writeFileSync(file, marked);
-    const input = new MapFile(file);
+    using input = new MapFile(file);
     t.deepEqual(await Readable.from(input.batches()).toArray(), [{ firstLine: 1, lines: [accented.trim()] }]);
-    input.close();
   }
 });
 

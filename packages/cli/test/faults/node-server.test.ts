@@ -103,13 +103,9 @@ test('node server: answers 400 to an empty body, 405 to a wrong method, and 404 
     });
     t.is(code, 404, path);
   }
-  for (const [path, remedy] of [
-    ['/append/', 'POST /append'],
-    ['/api/Status.json', 'GET /status'],
-    ['/apend', 'POST /append, GET /state, GET /status, GET /events, GET /'],
-  ])
+  for (const path of ['/append/', '/api/Status.json', '/apend'])
     t.like(await (await fetch(`${url}${path}`, { method: 'POST' })).json(), {
-      reason: `there is no path ${path}: use ${remedy}`,
+      reason: `there is no path ${path}: use POST /append, GET /state, GET /status, GET /events, GET /`,
     });
   t.is((await fetch(`${url}/status?x=1`)).status, 200);
 });

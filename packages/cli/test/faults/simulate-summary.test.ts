@@ -2,7 +2,7 @@
 // made-up results.
 import { branches, type SimulationResult } from '@paxakos/simulator';
 import test from 'ava';
-import { formatDuration, parseDuration } from '../../src/duration.ts';
+import { durationMsOf, formatDuration } from '../../src/duration.ts';
 import { CampaignProgress, type ProgressStream } from '../../src/simulate/campaign-progress.ts';
 import { replayCommand } from '../../src/simulate/replay-command.ts';
 import { type CampaignTask, simulateTask } from '../../src/simulate/simulate-task.ts';
@@ -193,9 +193,9 @@ test('CampaignProgress: estimates the remaining time from the limit that will be
   t.regex(drawn({ endless: true }), /^\r100 seeds {3}.*failed {3}10\.0 s/);
 });
 
-test('parseDuration and formatDuration: convert between text and milliseconds', (t) => {
+test('durationMsOf and formatDuration: convert between text and milliseconds', (t) => {
   const texts = ['90s', '1.5h', '10m', '10', '0s', 's', '-1s', '1y'];
-  t.deepEqual(texts.map(parseDuration), [90_000, 5_400_000, 600_000, ...Array.from({ length: 5 }, () => undefined)]);
+  t.deepEqual(texts.map(durationMsOf), [90_000, 5_400_000, 600_000, Number.NaN, 0, Number.NaN, Number.NaN, Number.NaN]);
   t.deepEqual([59_900, 59_990, 3_599_400, 3_600_000, 40_000_000].map(formatDuration), [
     '59.9 s',
     '1 min 0 s',

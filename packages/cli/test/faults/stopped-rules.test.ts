@@ -290,7 +290,7 @@ test('H72: a restored directory is read, but only its service may continue it', 
   await node.stop();
   writeFileSync(join(folder, 'backup'), await backupOf(source));
   const file = new BackupFile(join(folder, 'backup'));
-  t.teardown(() => file.close());
+  t.teardown(() => file[Symbol.dispose]());
   const { image } = await file.check();
   const [placed, founded] = [join(folder, 'placed'), join(folder, 'founded')];
   await placeBackup(file, placed);

@@ -27,12 +27,7 @@ function patch(old: Node, next: Node): void {
 /** Reuses an old child only for a new one with the same tag and key, so a button never ends up acting on another row. */
 function patchChildren(parent: Node, children: readonly Node[]): void {
   const idOf = (node: Node): string => `${node.nodeName} ${keyOf(node)}`;
-  const unused = new Map<string, Node[]>();
-  for (const child of parent.childNodes) {
-    const alike = unused.get(idOf(child));
-    if (alike === undefined) unused.set(idOf(child), [child]);
-    else alike.push(child);
-  }
+  const unused = Map.groupBy(parent.childNodes, idOf);
   const patched = children.map((child) => {
     const old = unused.get(idOf(child))?.shift();
     if (old !== undefined) patch(old, child);

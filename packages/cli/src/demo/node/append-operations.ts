@@ -124,12 +124,10 @@ class OrderedAnswers {
     const response = this.#response;
     if (response.write(text)) return;
     this.#isBlocked = true;
-    const go = (): void => {
-      response.off('drain', go).off('close', go);
+    void drained(response).then(() => {
       this.#isBlocked = false;
       this.#flush();
-    };
-    response.on('drain', go).on('close', go);
+    });
   }
 
   #wake(): void {
@@ -138,4 +136,14 @@ class OrderedAnswers {
     this.#waiting = undefined;
     waiting.resolve();
   }
+}
+
+export function drained(response: ServerResponse): Promise<void> {
+  return new Promise((resolve) => {
+    const go = (): void => {
+      response.off('drain', go).off('close', go);
+      resolve();
+    };
+    response.on('drain', go).on('close', go);
+  });
 }

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { reasonOf } from '@paxakos/core/internal';
 import { type Line, lineBytesMax, linesOf } from '../../lines-of.ts';
 import { stateText } from '../calculator/state-text.ts';
 import { type Answer, invalidAnswer, statusCodeOf } from './answer.ts';
-import { appendLine, appendOperations } from './append-operations.ts';
+import { appendLine, appendOperations, drained } from './append-operations.ts';
 import type { DemoNode } from './demo-node.ts';
 import { streamEvents } from './event-stream.ts';
 import { type NodeStatus, statusOf } from './node-status.ts';
@@ -48,9 +49,7 @@ export class NodeServer {
 
   /** Starts to listen. Resolves to the URL. */
   async listen(port = 0): Promise<string> {
-    await new Promise<void>((resolve, reject) => {
-      this.#server.once('error', reject).listen(port, '127.0.0.1', resolve);
-    });
+    await once(this.#server.listen(port, '127.0.0.1'), 'listening');
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
@@ -79,13 +78,7 @@ export class NodeServer {
   }
 
   #unknownPath(path: string): string {
-    const meant = `/${
-      path
-        .toLowerCase()
-        .replace(/^\/+(api\/)?/, '')
-        .split(/[^a-z]/)[0]
-    }`;
-    const routes = [...this.#routes].filter(([each]) => each === meant || meant === '/' || !this.#routes.has(meant));
+    const routes = [...this.#routes];
     return `there is no path ${path.slice(0, 200)}: use ${routes.map(([each, { method }]) => `${method} ${each}`).join(', ')}`;
   }
 
@@ -137,24 +130,13 @@ export class NodeServer {
   }
 
   async #status(response: ServerResponse): Promise<void> {
-    const status: NodeStatus = await statusOf(this.#node, this.#appended);
-    sendJson(response, 200, status);
+    sendJson(response, 200, await statusOf(this.#node, this.#appended));
   }
 }
 
 /** Returns `false` if a request comes from a web page: it has an `Origin` header, or its `Host` header does not name this machine. */
 function isLocal({ headers: { host, origin } }: IncomingMessage): boolean {
   return origin === undefined && /^(127\.0\.0\.1|localhost)(:\d+)?$/i.test(host ?? '');
-}
-
-function drained(response: ServerResponse): Promise<void> {
-  return new Promise((resolve) => {
-    const go = (): void => {
-      response.off('drain', go).off('close', go);
-      resolve();
-    };
-    response.on('drain', go).on('close', go);
-  });
 }
 
 function sendJson(response: ServerResponse, code: number, body: Answer | NodeStatus): void {
