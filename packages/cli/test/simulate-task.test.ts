@@ -71,6 +71,7 @@ const refused: readonly (readonly [Partial<SimulateArguments>, RegExp])[] = [
   [{ from: '-1' }, /^--from is -1: use a whole number from 0/],
   [{ seed: '9007199254740992' }, /^--seed is 9007199254740992: use a whole number from 0 to 2\^53 - 1/],
   [{ time: '1.5' }, /^--time is 1.5: use a duration such as 90s, 10m or 1\.5h/],
+  [{ time: '0s' }, /^--time is 0s: use a duration/],
   [{ time: '501h' }, /^--time is 501h: .*at most 500h/],
   [{ jobs: '0' }, /^--jobs is 0: use a whole number from 1 to 256/],
   [{ profile: 'wild' }, /^--profile is wild: use one of none, calm, rough, storm/],
