@@ -24,8 +24,8 @@ async function openUndeclared(t: ExecutionContext, isShared: boolean) {
   const api = { takesAnyValue: () => false };
   const transport = memoryNetwork().transport('a');
   const node = await createNode({ id: 'a', members: ['a'], transport, state: coordinated() })
-    .with(maps(isShared ? { config: true } : {}))
-    .with(defineDecoration()({ name: isShared ? 'sharedMember' : 'other', install: () => api }))
+    .with(maps<Record<string, unknown>>(isShared ? { config: true } : {}))
+    .with(defineDecoration()({ name: isShared ? 'sharedMember' : 'other', inert: api, install: () => api }))
     .with(admin({ port: 0, token }))
     .start();
   t.teardown(async () => void (await node.stop()));

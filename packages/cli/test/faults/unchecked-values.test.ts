@@ -33,8 +33,7 @@ test('a map that only a process beside the host declares needs a confirmation, u
   const host = await start(t, data, { maps: { plain: true, disputed: true } });
   const maps = { limits: numbers, disputed: numbers, flags: true, remote: numbers };
   const script = await start(t, data, { maps, canHost: false });
-  for (const map of Object.values<{ set?(key: string, value: number): Promise<unknown> }>(script.maps))
-    await map.set?.('rate', 10);
+  for (const name of Object.keys(maps)) await Reflect.get(script.maps, name).set('rate', 10);
   await start(t, data, { maps: { limits: numbers, disputed: numbers, flags: true } });
   await until('the census', async () => Object(await get(data, '/api/status')).processes.length === 2);
   t.true(host.isHost);
