@@ -43,6 +43,7 @@ function coldRow(name: string, title: string, workload: WorkloadName, peer: stri
 }
 
 const many = { inFlight: 64 };
+const four = { inFlight: 4, count: 100, target: 3 };
 const bytes = { value: ['bytes', 200_000] } as const;
 const json = { value: ['json', 200_000] } as const;
 const smallJson = { value: ['json', 2_000] } as const;
@@ -55,6 +56,8 @@ export const callRows: readonly Row[] = [
   row('set-2kb', '`set` of 2 kB of JSON, 32 in flight', 'set', { ...smallJson, inFlight: 32, target: 2 }),
   row('set-json', '`set` of 200 kB of JSON', 'set', { ...json, target: 2 }),
   row('set-bytes', '`set` of 200 kB of bytes', 'set', { ...bytes, target: 2 }),
+  row('set-four-json', '`set` of 200 kB of JSON, four in flight, on 100 keys', 'set', { ...json, ...four }),
+  row('set-four-bytes', '`set` of 200 kB of bytes, four in flight, on 100 keys', 'set', { ...bytes, ...four }),
   row('get-64', 'first `get`, 64 in flight', 'get', { ...many, count: 4_000 }),
   row('get-1', 'first `get`', 'get', { count: 1_000 }),
   row('get-repeated', 'repeated `get`', 'repeatedGet'),

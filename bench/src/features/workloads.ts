@@ -128,8 +128,9 @@ export type WorkloadName =
 
 export const workloads: Readonly<Record<WorkloadName, Workload>> = {
   set(store, shape, ms) {
-    const [keys, value] = [keysOf(64), sampleValue(shape)];
-    return timeOf({ call: (index) => store.set(keys[index % 64] as string, value) }, shape, { ms });
+    const keys = keysOf(shape.count ?? 64);
+    const value = sampleValue(shape);
+    return timeOf({ call: (index) => store.set(keys[index % keys.length] as string, value) }, shape, { ms });
   },
   // Each key is new and is read once, so the read cache never has it.
   async get(store, shape, ms) {
