@@ -23,6 +23,21 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.deepEqual(await cluster.clock.run(config.get(key)), { key, value: 4, version: 4 });
   });
 
+  test(`maps: a few large values of a ${user} share an entry of up to 1 MB`, async (t) => {
+    const cluster = await startedCluster();
+    const { config } = await mapsOf(cluster);
+    const types = entryTypesAt(cluster, 'c');
+    const entriesFor = async (count: number, bytes: number): Promise<number> => {
+      const calls = Array.from({ length: count }, (_, at) => config.set(`k${at}`, new Uint8Array(bytes)));
+      await cluster.clock.run(Promise.all(calls));
+      await cluster.level();
+      return types.splice(0).filter((type) => type === 'map/batch').length;
+    };
+    t.is(await entriesFor(4, 200_000), 1);
+    t.is(await entriesFor(4, 400_000), 2);
+    t.is(await entriesFor(40, 10_000), 2);
+  });
+
   test(`maps: the changes of a ${user} take effect in the order of their calls, even if frames are lost`, async (t) => {
     const cluster = await startedCluster();
     const { clock, network } = cluster;

@@ -253,3 +253,22 @@ test('MapTable: a key gets its deadline with the next tick, and only one tick co
   tick(100, 1_200);
   t.deepEqual([table.lifetimes.elapsedMs, table.freeze().deadlines], [1_100, [[1, 6_100]]]);
 });
+
+test('MapTable: the history keeps views of a batch only if its changes fill half of that batch', (t) => {
+  const table = new MapTable();
+  const set = (key: string, bytes: number, version: number) => ({
+    conditions: [{ map: 'm', key, version }],
+    operations: [{ map: 'm', key, value: new Uint8Array(bytes).fill(1) }],
+  });
+  const heldBytesAfter = (calls: Parameters<typeof encodeBatch>[0]): readonly number[] => {
+    const { version } = table;
+    apply(table, { type: 'map/batch', bytes: encodeBatch(calls).slice() });
+    return table.rememberedAfter(version).map(({ value }) => value?.buffer.byteLength ?? 0);
+  };
+  const held = heldBytesAfter([set('a', 1_000, 0), set('b', 1_000, 0), set('c', 1_000, 0)]);
+  t.deepEqual(
+    held.map((bytes) => Math.floor(bytes / 1_000)),
+    [3, 3, 3],
+  );
+  t.deepEqual(heldBytesAfter([set('d', 1_000, 0), set('e', 100_000, 77)]), [1_000]);
+});

@@ -1,6 +1,8 @@
 // Goal: a watch yields each change once and in order, even if leaders change, nodes restart and snapshots are installed.
 import { Readable } from 'node:stream';
+import { mock } from 'node:test';
 import test from 'ava';
+import { MapWatch } from '../src/maps/watches/map-watch.ts';
 import { ChangeReader, startedCluster } from './coordination-cluster.ts';
 
 test('watch: begins with the current values, and then yields each change on any node', async (t) => {
@@ -178,5 +180,23 @@ test('watch: continues without gaps or duplicates while leaders change, nodes re
     expected,
   );
   t.true(cluster.events('c', 'install').length >= 3);
+  await cluster.stopAll();
+});
+
+test.serial('watch: a member passes a change to its watches without the batch of that change', async (t) => {
+  const cluster = await startedCluster();
+  const { config } = cluster.node('a').maps;
+  const add = mock.method(MapWatch.prototype, 'add');
+  t.teardown(() => add.mock.restore());
+  const reader = new ChangeReader(config.watch('big/7'));
+  await cluster.clock.pass(10);
+  const value = 'x'.repeat(1_000);
+  await cluster.clock.run(Promise.all(Array.from({ length: 50 }, (_, at) => config.set(`big/${at}`, value))));
+  await cluster.clock.until(() => reader.changes.length === 1);
+  const changes = add.mock.calls.map((call) => call.arguments[0]).filter(({ key }) => key === 'big/7');
+  t.deepEqual(
+    changes.map((change) => change.value?.buffer.byteLength),
+    [1_002],
+  );
   await cluster.stopAll();
 });

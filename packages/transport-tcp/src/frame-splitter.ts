@@ -1,24 +1,13 @@
+import { SpareBuffer } from '@paxakos/core/internal';
+
 /** The size of the length that precedes each frame, in bytes. */
 export const lengthBytes = 4;
 
 /** A length with this bit set marks a notice: a control frame that is meant for the transport itself. */
 export const noticeFlag: number = 2 ** 31;
 
-/** A frame of at least this many bytes is assembled in reused memory, because much garbage outside the heap causes full collections. */
-const reusedBytesMin = 16_384;
-/** The memory of the longest frame that has been delivered; `undefined` while a splitter uses it. */
-let spare: ArrayBufferLike | undefined;
-
-function allocate(length: number): Uint8Array {
-  if (length < reusedBytesMin || spare === undefined || spare.byteLength < length) return new Uint8Array(length);
-  const bytes = new Uint8Array(spare, 0, length);
-  spare = undefined;
-  return bytes;
-}
-
-function recycle({ buffer }: Uint8Array): void {
-  if (buffer.byteLength > (spare?.byteLength ?? 0)) spare = buffer;
-}
+/** The memory in which all splitters assemble their frames. */
+const spare = new SpareBuffer();
 
 /**
  * Splits a stream of bytes into frames. Each frame follows its length, in big-endian order. Empty frames are skipped. A frame is valid only until
@@ -68,7 +57,7 @@ export class FrameSplitter {
     // Create a plain `Uint8Array` view, and not a Buffer. A receiver may call `slice` to copy the frame, and `slice` of a Buffer does not copy.
     const part = new Uint8Array(chunk.buffer, chunk.byteOffset + at, count);
     if (count < this.#length) {
-      this.#partial ??= allocate(this.#length);
+      this.#partial ??= spare.allocate(this.#length);
       this.#partial.set(part, this.#filled);
       this.#filled += count;
       if (this.#filled < this.#length) return at + count;
@@ -80,7 +69,7 @@ export class FrameSplitter {
     this.#lengthRead = 0;
     if (this.#isNotice) this.onNotice?.(frame);
     else this.#onFrame(frame);
-    if (frame !== part) recycle(frame);
+    if (frame !== part) spare.recycle(frame);
     return at + count;
   }
 }

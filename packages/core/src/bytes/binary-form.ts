@@ -4,6 +4,7 @@
 // placeholder for each long byte array. The further blocks are those arrays, in the order of their placeholders.
 import { InvalidError } from '../contracts/index.ts';
 import { toBase64 } from './base64.ts';
+import { type Allocate, allocateNew } from './spare-buffer.ts';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
 /** The version of the formats of entries, snapshots and maps from which they may contain the binary form. */
@@ -50,8 +51,8 @@ export class BinaryBlocks {
     return at;
   }
 
-  joined(): Uint8Array {
-    const bytes = new Uint8Array(this.length);
+  joined(allocate: Allocate = allocateNew): Uint8Array {
+    const bytes = allocate(this.length);
     this.put(bytes, 0);
     return bytes;
   }
@@ -68,13 +69,13 @@ export class BlockReader {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** Returns a view of the next block. */
+  /** Returns a view of the next block, which is never a `Buffer`. */
   next(): Uint8Array {
     const from = this.#at + lengthBytes;
     if (from > this.#bytes.length) throw malformed('lacks a byte array');
     this.#at = from + this.#view.getUint32(this.#at, true);
     if (this.#at > this.#bytes.length) throw malformed('ends inside a byte array');
-    return this.#bytes.subarray(from, this.#at);
+    return new Uint8Array(this.#view.buffer, this.#view.byteOffset + from, this.#at - from);
   }
 
   end(): void {

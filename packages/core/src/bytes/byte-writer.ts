@@ -30,8 +30,9 @@ export class ByteWriter {
   #bytes: Uint8Array;
   #length = 0;
 
-  constructor(capacityBytes = 256) {
-    this.#bytes = new Uint8Array(capacityBytes);
+  /** Begins with a buffer of this many bytes, or with this array as its buffer. */
+  constructor(capacity: number | Uint8Array = 256) {
+    this.#bytes = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
   }
 
   /** The number of bytes written. */

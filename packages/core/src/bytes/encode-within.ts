@@ -1,10 +1,12 @@
 import type { Codec } from '../contracts/index.ts';
+import { type BinaryCodec, encodeBounded } from './binary-codec.ts';
 import { checkedForeign } from './binary-form.ts';
+import type { Allocate } from './spare-buffer.ts';
 
 /** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
 /** The greatest length of a number in JSON. */
-const numberLengthMax = 25;
+export const numberLengthMax = 25;
 
 /**
  * Marks the `encode` function of a codec whose output is a new array, and never shorter than JSON with raw bytes. So `encodeWithin` can refuse a
@@ -18,7 +20,13 @@ export function writingJson(encode: Codec['encode']): Codec['encode'] {
  * Encodes a value into bytes that the caller may keep. Returns `undefined` if the result would exceed `bytesMax`. With the default codec, the
  * time to detect that depends on the limit, and not on the size of the value. Errors of the codec propagate.
  */
-export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
+export function encodeWithin(
+  codec: Codec,
+  value: unknown,
+  bytesMax: number,
+  allocate?: Allocate,
+): Uint8Array | undefined {
+  if (encodeBounded in codec) return (codec as BinaryCodec)[encodeBounded](value, bytesMax, allocate);
   const writesJson = 'writesJson' in Reflect.get(codec, 'encode');
   if (writesJson && exceedsAsJson(value, bytesMax)) return undefined;
   const bytes = codec.encode(value);

@@ -152,6 +152,11 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
    * than before, so the snapshot does not wait for an earlier one that may not fit.
    */
   storeSnapshotIfDue(this: void, hasShrunk?: boolean): void;
+  /**
+   * A decoration may add the types of its entries here. The long byte arrays of such an entry are then decoded as views of the log or of a message.
+   * Nobody may change them, and whoever keeps one keeps its whole buffer in memory.
+   */
+  readonly zeroCopyTypes: Set<string>;
   /** Calls `check` with each entry before this node appends it, in whichever layer. To refuse the entry, `check` throws an `AppendError`. */
   checkAppends(this: void, check: (entry: AnyLogEntry) => void): void;
   /** Returns the rounds in which a leader may propose now, and their voters. */

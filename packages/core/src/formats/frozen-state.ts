@@ -1,5 +1,6 @@
 import { textFormOf } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
+import type { SpareBuffer } from '../bytes/spare-buffer.ts';
 import { type ApplyContext, type Codec, InvalidError, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import type { DividedPart } from '../contracts/internal-host.ts';
 import { syncResult } from '../internal/state-results.ts';
@@ -84,9 +85,9 @@ export class FrozenState {
     if (--this.#readers === 0) this.#detachSteps = undefined;
   }
 
-  /** Yields the encoded state for a snapshot. Throws a `SnapshotError` if the codec fails. */
-  parts(): Generator<Uint8Array> {
-    return this.#parts((value) => encodeJsonParts(value, 'binary'));
+  /** Yields the encoded state for a snapshot. Throws a `SnapshotError` if the codec fails. With `spare`, each part may overwrite the one before. */
+  parts(spare?: SpareBuffer): Generator<Uint8Array> {
+    return this.#parts((value) => encodeJsonParts(value, 'binary', spare));
   }
 
   /** Like `parts`, but in the text form, in which every release computes the digest of a state (H41). */

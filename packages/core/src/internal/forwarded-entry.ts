@@ -5,10 +5,15 @@ import { InvalidError } from '../contracts/index.ts';
 /**
  * Rebuilds an entry that another process has sent. `payload` encodes everything except the id. Throws an `InvalidError` if it is malformed.
  */
-export function forwardedEntry(entryId: string, payload: Uint8Array, codec: Codec): AnyLogEntry {
+export function forwardedEntry(
+  entryId: string,
+  payload: Uint8Array,
+  codec: Codec,
+  zeroCopyTypes?: ReadonlySet<string>,
+): AnyLogEntry {
   let rest: unknown;
   try {
-    rest = decodeWith(codec, payload);
+    rest = decodeWith(codec, payload, zeroCopyTypes);
   } catch (error) {
     throw new InvalidError(
       'entry',

@@ -18,6 +18,7 @@ export {
   union,
   varint,
 } from '../bytes/layout.ts';
+export { SpareBuffer } from '../bytes/spare-buffer.ts';
 export { stateCodecOf } from '../bytes/state-codec.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export type { GuardedBids } from '../contracts/bid-guard.ts';
@@ -41,6 +42,7 @@ export type { IncarnationId } from '../contracts/numbers.ts';
 export type { Pace } from '../contracts/pace.ts';
 export { placeOf } from '../contracts/place-of.ts';
 export { recoveryAdvice } from '../contracts/recovery-advice.ts';
+export { type SavedSnapshot, transientChunks } from '../contracts/snapshot-check.ts';
 export { type FakeClock, fakeTime } from '../platform/fake-time.ts';
 export { checkPlain } from '../plugin-kit/check-names.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';

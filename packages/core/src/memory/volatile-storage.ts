@@ -1,6 +1,6 @@
 import type { LogRecord, RoundNum, RoundRange, Storage, StoredLog } from '../contracts/index.ts';
 import { InvalidError, StorageError } from '../contracts/index.ts';
-import { type CheckableSnapshot, snapshotCheck } from '../contracts/snapshot-check.ts';
+import { type SavedSnapshot, snapshotCheck } from '../contracts/snapshot-check.ts';
 import { checkPlain } from '../plugin-kit/check-names.ts';
 import { ByteWriter } from '../plugin-kit/index.ts';
 
@@ -71,7 +71,7 @@ class VolatileStorage implements Storage {
     }
   }
 
-  async saveSnapshot(snapshot: CheckableSnapshot): Promise<void> {
+  async saveSnapshot(snapshot: SavedSnapshot): Promise<void> {
     this.#checkOpen();
     // If the node could not send its state, a peer that has fallen behind still needs the whole log.
     const checking = snapshot[snapshotCheck]?.();

@@ -1,3 +1,4 @@
+import { type Allocate, allocateNew } from '../bytes/spare-buffer.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 
 /** An entry of a `BytesMap`. */
@@ -7,11 +8,11 @@ export type BytesItem = readonly [key: string, value: Uint8Array];
  * Encodes items as one part of a snapshot, without converting their bytes to text. The layout is: a zero byte, the keys and the lengths of the
  * values in JSON, a zero byte, and the values.
  */
-export function encodeBinaryPart(items: readonly BytesItem[]): Uint8Array {
+export function encodeBinaryPart(items: readonly BytesItem[], allocate: Allocate = allocateNew): Uint8Array {
   const header = encodeUtf8(JSON.stringify(items.map(([key, value]) => [key, value.length])));
   let at = header.length + 2;
-  const part = new Uint8Array(items.reduce((sum, [, value]) => sum + value.length, at));
-  part.set(header, 1);
+  const part = allocate(items.reduce((sum, [, value]) => sum + value.length, at));
+  part.fill(0, 0, at).set(header, 1);
   for (const [, value] of items) {
     part.set(value, at);
     at += value.length;

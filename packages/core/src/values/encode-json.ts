@@ -1,6 +1,8 @@
 import { fromBase64, toBase64 } from '../bytes/base64.ts';
 import { BinaryBlocks, BlockReader, isBinaryForm, withBase64 } from '../bytes/binary-form.ts';
+import { exceedsAsJson, numberLengthMax } from '../bytes/encode-within.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
+import type { Allocate } from '../bytes/spare-buffer.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { isPlain } from '../contracts/is-plain.ts';
@@ -65,9 +67,9 @@ export function encodeJson(value: unknown, path: Path = [], isState = false): Ui
 }
 
 /** Encodes a value that has already passed through `escaped`. */
-export function stringified(plain: unknown, form: ValueForm = 'text'): Uint8Array {
+export function stringified(plain: unknown, form: ValueForm = 'text', allocate?: Allocate): Uint8Array {
   const output = serialized(plain, form);
-  return typeof output === 'string' ? encodeUtf8(output) : output.joined();
+  return typeof output === 'string' ? encodeUtf8(output) : output.joined(allocate);
 }
 
 /** Like `stringified`, but returns the text form as a string, and the binary form as views of the value's byte arrays. */
@@ -90,18 +92,27 @@ export function serialized(plain: unknown, form: ValueForm): BinaryBlocks | stri
 interface Decoding {
   readonly isState: boolean;
   readonly blocks: BlockReader | undefined;
+  readonly isZeroCopy: boolean;
 }
 
 /**
- * Decodes the text form or the binary form. The result shares no memory with `bytes`. `depth` is the nesting level of the value itself. `isState`
- * restores the properties that are `undefined`.
+ * Decodes the text form or the binary form. `depth` is the nesting level of the value itself. `isState` restores the properties that are
+ * `undefined`. The result shares no memory with `bytes`, unless it is an entry with one of the `zeroCopyTypes`.
  */
-export function decodeJson(bytes: Uint8Array, depth = 0, isState = false): unknown {
+export function decodeJson(
+  bytes: Uint8Array,
+  depth = 0,
+  isState = false,
+  zeroCopyTypes?: ReadonlySet<unknown>,
+): unknown {
   const blocks = isBinaryForm(bytes) ? new BlockReader(bytes) : undefined;
   const text = decodeUtf8(blocks?.next() ?? bytes);
   const parsed: unknown = JSON.parse(text);
+  const isZeroCopy = blocks !== undefined && zeroCopyTypes?.has(Object(parsed).type) === true;
   const value =
-    typeof parsed === 'object' && mayHoldSpecialKeys(text) ? restored(parsed, depth, { isState, blocks }) : parsed;
+    typeof parsed === 'object' && mayHoldSpecialKeys(text)
+      ? restored(parsed, depth, { isState, blocks, isZeroCopy })
+      : parsed;
   blocks?.end();
   return value;
 }
@@ -119,8 +130,51 @@ function mayHoldSpecialKeys(text: string): boolean {
  * messages contain `path`, the value's location. A property that is `undefined` is left out, unless the value `isState`.
  */
 export function escaped(value: unknown, path: Path, isState = false): unknown {
+  return escapedValue(value, path, new Walk(isState));
+}
+
+/** Like `escaped`, but returns `undefined` if `exceedsAsJson` holds for the value. The time depends on the limit, and not on the size of the value. */
+export function escapedWithin(value: unknown, lengthMax: number): unknown {
+  const walk = new Walk(false, lengthMax, () => exceedsAsJson(value, lengthMax));
+  try {
+    return escapedValue(value, [], walk);
+  } catch (error) {
+    if (error === walk) return undefined;
+    throw error;
+  }
+}
+
+/** One run of `escaped`. It adds up generous estimates of lengths, so only a value that is near its limit needs the further walk of `isTooLong`. */
+class Walk {
+  readonly isState: boolean;
+  #lengthLeft: number;
+  readonly #isTooLong: (() => boolean) | undefined;
+
+  constructor(isState: boolean, lengthMax = unlimited, isTooLong?: () => boolean) {
+    this.isState = isState;
+    this.#lengthLeft = lengthMax;
+    this.#isTooLong = isTooLong;
+  }
+
+  /** Throws this object if the value is too long. */
+  add(length: number): void {
+    this.#lengthLeft -= length;
+    if (this.#lengthLeft >= 0) return;
+    if (this.#isTooLong?.()) throw this;
+    this.#lengthLeft = unlimited;
+  }
+}
+
+/** The greatest length of an item or a property in JSON, apart from its strings and its contents. */
+const itemLengthMax = numberLengthMax + 4;
+/** The greatest integer that V8 stores without an allocation. */
+const unlimited = 2 ** 30 - 1;
+
+function escapedValue(value: unknown, path: Path, walk: Walk): unknown {
   switch (typeof value) {
     case 'string':
+      walk.add(value.length);
+      return value;
     case 'boolean':
       return value;
     case 'number':
@@ -129,13 +183,15 @@ export function escaped(value: unknown, path: Path, isState = false): unknown {
     case 'object':
       if (value === null) return value;
       if (path.length >= depthMax) throw tooDeep(value, path);
-      if (Array.isArray(value)) return escapedArray(value, path, isState);
+      if (Array.isArray(value)) return escapedArray(value, path, walk);
       // Most objects are literals, which need none of the slower checks below.
-      if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path, isState);
+      if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path, walk);
+      if (isBytes(value)) walk.add(value.length);
+      else if (value instanceof StateMap || value instanceof BytesMap) walk.add(value.size);
       if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: toBase64(value) } : new LongBytes(value);
-      if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path, isState) };
-      if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path, isState) };
-      if (isPlain(value)) return escapedObject(value, path, isState);
+      if (value instanceof StateMap) return { [mapKey]: escapedValue([...frozenMap(value, path)], path, walk) };
+      if (value instanceof BytesMap) return { [bytesMapKey]: escapedValue([...frozenMap(value, path)], path, walk) };
+      if (isPlain(value)) return escapedObject(value, path, walk);
       if (JSON.isRawJSON(value))
         throw refused(value, path, 'it would be read back as another value; use a string', 'is raw JSON');
       throw refused(
@@ -167,13 +223,15 @@ function tooDeep(value: object, path: Path): InvalidError {
   return refused(value, path.slice(0, end), 'remove this reference, or use an id', `is circular, and so ${problem}`);
 }
 
-function escapedArray(array: readonly unknown[], path: Path, isState: boolean): unknown {
+function escapedArray(array: readonly unknown[], path: Path, walk: Walk): unknown {
+  walk.add(array.length * itemLengthMax);
   let copy: unknown[] | undefined;
   for (let index = 0; index < array.length; index++) {
     const item = array[index];
+    if (typeof item === 'string') walk.add(item.length);
     if (isLeaf(item)) continue;
     path.push(index);
-    const plain = escaped(item, path, isState);
+    const plain = escapedValue(item, path, walk);
     path.pop();
     if (plain === item) continue;
     copy ??= array.slice();
@@ -183,7 +241,7 @@ function escapedArray(array: readonly unknown[], path: Path, isState: boolean): 
   return copy ?? array;
 }
 
-function escapedObject(object: object, path: Path, isState: boolean): unknown {
+function escapedObject(object: object, path: Path, walk: Walk): unknown {
   checkKeys(object, path);
   const properties = object as Readonly<Record<string, unknown>>;
   let hasUndefined = false;
@@ -193,12 +251,13 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
+    walk.add(itemLengthMax + key.length + (typeof item === 'string' ? item.length : 0));
     const isSpecial = isSpecialKey(key);
     if (isLeaf(item) && !isSpecial) continue;
     path.push(key);
     if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
     // `JSON.stringify` leaves out a property that is `undefined`.
-    const plain = item === undefined ? undefined : escaped(item, path, isState);
+    const plain = item === undefined ? undefined : escapedValue(item, path, walk);
     path.pop();
     hasUndefined ||= item === undefined;
     hasEscapedKey ||= isSpecial && likeSpecialKey.test(key);
@@ -208,7 +267,7 @@ function escapedObject(object: object, path: Path, isState: boolean): unknown {
   }
   // Copy only now, because a getter may have set another property.
   const copy = changes && changedCopy(properties, changes);
-  const listsUndefined = isState && hasUndefined;
+  const listsUndefined = walk.isState && hasUndefined;
   if (!hasEscapedKey && !listsUndefined) return copy ?? object;
   const changed = Object.entries(copy ?? properties).map(([key, item]) => [escapedKey(key), item] as const);
   return Object.fromEntries(listsUndefined ? withUndefinedListed(changed, properties) : changed);
@@ -262,7 +321,8 @@ function restored(value: unknown, depth: number, decoding: Decoding): unknown {
     const item = (value as Readonly<Record<string, unknown>>)[key];
     if (key === bytesKey) {
       const isLong = keys.length === 1 && item === longBytes[bytesKey];
-      if (isLong && decoding.blocks !== undefined) return new Uint8Array(decoding.blocks.next());
+      if (isLong && decoding.blocks !== undefined)
+        return decoding.isZeroCopy ? decoding.blocks.next() : decoding.blocks.next().slice();
       if (keys.length > 1 || typeof item !== 'string')
         throw new InvalidError(bytesKey, item, 'use a base64 string, and no other key in the same object');
       return fromBase64(item);

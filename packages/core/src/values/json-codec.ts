@@ -1,9 +1,9 @@
-import { setBinaryCodec } from '../bytes/binary-codec.ts';
+import { encodeBounded, setBinaryCodec } from '../bytes/binary-codec.ts';
 import { writingJson } from '../bytes/encode-within.ts';
 import { copyOfBytes } from '../bytes/is-bytes.ts';
 import { setStateCodec } from '../bytes/state-codec.ts';
 import type { Codec } from '../contracts/index.ts';
-import { decodeJson, encodeJson, escaped, stringified } from './encode-json.ts';
+import { decodeJson, encodeJson, escaped, escapedWithin, stringified } from './encode-json.ts';
 import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
 
 /**
@@ -37,8 +37,13 @@ setStateCodec(jsonCodec, {
 });
 
 setBinaryCodec(jsonCodec, {
-  encode: writingJson((value) => stringified(escaped(value, []), 'binary')),
-  decode: jsonCodec.decode,
+  encode: (value) => stringified(escaped(value, []), 'binary'),
+  [encodeBounded](value, bytesMax, allocate) {
+    const plain = escapedWithin(value, bytesMax);
+    const bytes = plain === undefined ? undefined : stringified(plain, 'binary', allocate);
+    return bytes !== undefined && bytes.length <= bytesMax ? bytes : undefined;
+  },
+  decode: (bytes, zeroCopyTypes) => decodeJson(bytes, 0, false, zeroCopyTypes),
 });
 
 /**

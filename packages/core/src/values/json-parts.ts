@@ -1,6 +1,7 @@
 import { toBase64 } from '../bytes/base64.ts';
 import { BinaryBlocks } from '../bytes/binary-form.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
+import type { Allocate, SpareBuffer } from '../bytes/spare-buffer.ts';
 import { encodeUtf8 } from '../bytes/utf8.ts';
 import { isMarkedBinary } from '../contracts/binary-mark.ts';
 import { InvalidError } from '../contracts/index.ts';
@@ -37,6 +38,11 @@ interface LongArray {
   readonly long: Uint8Array;
 }
 
+/** The content of one binary part. */
+interface ByteItems {
+  readonly items: readonly BytesItem[];
+}
+
 /** A collection that can be divided. */
 type Container = 'array' | 'object' | 'map' | 'bytesMap';
 
@@ -61,24 +67,28 @@ type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key' | 'bytes'
  */
 const stepDepth = 3;
 
-/** Encodes a value in parts of 32 to 64 KiB. A part is longer only if it contains a single longer string, or a byte array that is not divided. */
-export function* encodeJsonParts(value: unknown, form: ValueForm = 'text'): Generator<Uint8Array> {
-  for (const step of stepsOf(value, [])) {
-    if (!('long' in step)) yield isBytes(step) ? step : stringified(step, form);
-    else if (form === 'binary') yield* chunkPartsOf(step.long);
-    else yield stringified(['=', escaped(step.long, [])]);
-  }
+/**
+ * Encodes a value in parts of 32 to 64 KiB. A part is longer only if it contains a single longer string, or a byte array that is not divided. With
+ * `spare`, each part may overwrite the one before.
+ */
+export function* encodeJsonParts(value: unknown, form: ValueForm = 'text', spare?: SpareBuffer): Generator<Uint8Array> {
+  const allocate = spare?.allocate;
+  for (const step of stepsOf(value, []))
+    for (const part of 'long' in step ? longPartsOf(step.long, form, allocate) : [partOf(step, form, allocate)]) {
+      yield part;
+      spare?.recycle(part);
+    }
 }
+
+const partOf = (step: Step | ByteItems, form: ValueForm, allocate?: Allocate): Uint8Array =>
+  'items' in step ? encodeBinaryPart(step.items, allocate) : stringified(step, form, allocate);
 
 /** Yields the parts of the text form, but those of long byte arrays in pieces. So no step takes long, and no string exceeds the engine's limit. */
 export function* dividedTextParts(value: unknown): Generator<Uint8Array | DividedPart> {
-  for (const step of stepsOf(value, [])) {
-    if ('long' in step) yield dividedPartOf(step.long);
-    else yield isBytes(step) ? step : stringified(step);
-  }
+  for (const step of stepsOf(value, [])) yield 'long' in step ? dividedPartOf(step.long) : partOf(step, 'text');
 }
 
-function* stepsOf(value: unknown, path: Path): Generator<Step | LongArray | Uint8Array> {
+function* stepsOf(value: unknown, path: Path): Generator<Step | LongArray | ByteItems> {
   if (isBytes(value) && value.length > chunkBytes && path.length < depthMax) return yield { long: value };
   const container = containerOf(value);
   if (container === undefined || path.length >= depthMax || weigh(value) < partWeight)
@@ -92,11 +102,12 @@ function* stepsOf(value: unknown, path: Path): Generator<Step | LongArray | Uint
   yield ['end'];
 }
 
-function* chunkPartsOf(bytes: Uint8Array): Generator<Uint8Array> {
+function* longPartsOf(bytes: Uint8Array, form: ValueForm, allocate: Allocate | undefined): Generator<Uint8Array> {
+  if (form === 'text') return yield stringified(['=', escaped(bytes, [])]);
   // The step is in the binary form, so that each snapshot which needs version 10 has a part with the mark of that form.
   yield new BinaryBlocks([stringified(['bytes', bytes.length])]).joined();
   for (let at = 0; at < bytes.length; at += chunkBytes)
-    yield encodeBinaryPart([['', bytes.subarray(at, at + chunkBytes)]]);
+    yield encodeBinaryPart([['', bytes.subarray(at, at + chunkBytes)]], allocate);
   yield stringified(['end']);
 }
 
@@ -115,23 +126,23 @@ function* keyless(list: readonly Uint8Array[]): Generator<BytesItem> {
   for (const bytes of list) yield ['', bytes];
 }
 
-function* binaryPartsOf(all: Iterable<BytesItem>, weightMax: number): Generator<Uint8Array> {
+function* binaryPartsOf(all: Iterable<BytesItem>, weightMax: number): Generator<ByteItems> {
   let items: BytesItem[] = [];
   let weight = 0;
   for (const item of all) {
     const itemWeight = weigh(item[1], item[0].length);
     if (items.length > 0 && weight + itemWeight > weightMax) {
-      yield encodeBinaryPart(items);
+      yield { items };
       items = [];
       weight = 0;
     }
     items.push(item);
     weight += itemWeight;
   }
-  yield encodeBinaryPart(items);
+  yield { items };
 }
 
-function* itemStepsOf(value: object, container: Container, path: Path): Generator<Step | LongArray | Uint8Array> {
+function* itemStepsOf(value: object, container: Container, path: Path): Generator<Step | LongArray | ByteItems> {
   let items: unknown[] = [];
   let weight = 0;
   for (const [key, item] of itemsOf(value, path)) {

@@ -25,7 +25,7 @@ export async function attemptFor(
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
-  const sent = forwardedEntry(entryId, payload, codec);
+  const sent = forwardedEntry(entryId, payload, codec, host.zeroCopyTypes);
   // The binary form is encoded anew, because a member may not read it. That is also faster than comparing its bytes.
   const content = isBinaryForm(payload) ? undefined : new EntryContent(sent, payload);
   let isRetryable = false;

@@ -1,15 +1,19 @@
 // Goal: no change makes an operation more expensive unnoticed, on whatever machine the tests run. Method: three nodes with the default
 // features, a virtual clock and a fixed load. The test counts frames, syncs, encodings and allocated bytes, and measures no time.
-import { GCProfiler, getHeapStatistics, setFlagsFromString } from 'node:v8';
+// The bytes of values are counted on a sole member with a real disk and real sockets.
+import { setFlagsFromString } from 'node:v8';
 import type { LogEntry, State, Storage, Transport } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
-import { seeded, TestClock } from '@paxakos/testing';
-import test from 'ava';
-import { connect, startNode } from '../../src/index.ts';
+import { dataFolder, seeded, TestClock } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { type ClusterMap, connect, startNode, startReplica } from '../../src/index.ts';
+import { type Allocated, allocated, member } from '../allocations.ts';
 
 // Optimised code allocates less, and the moment at which it arrives depends on the machine.
 setFlagsFromString('--no-opt');
 setFlagsFromString('--no-maglev');
+// Otherwise, buffers are freed at some time after their collection, where no count sees them.
+setFlagsFromString('--no-concurrent-array-buffer-sweeping');
 
 type Add = LogEntry<'add', { value: number }, number>;
 
@@ -118,13 +122,9 @@ async function costsOf(name: keyof typeof operations, at: 'leader' | 'follower' 
   const count = Math.max(inFlight * 4, 100);
   await run(count);
   Object.assign(counts, { frames: 0, syncs: 0, encodings: 0 });
-  const profiler = new GCProfiler();
-  profiler.start();
-  let bytes = -getHeapStatistics().used_heap_size;
+  const before = allocated();
   await run(count);
-  bytes += getHeapStatistics().used_heap_size;
-  for (const { beforeGC, afterGC } of profiler.stop().statistics)
-    bytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize;
+  const bytes = allocated().onHeap - before.onHeap;
   const costs = Object.entries({ ...counts, bytes }).map(([kind, total]) => [kind, total / count] as const);
   if (client !== undefined) await cluster.clock.run(client.stop());
   await cluster.stop();
@@ -148,3 +148,108 @@ for (const [name, at, inFlight, limits] of [
       t.true(cost > 0 && cost <= limit, `${cost} ${kind} for each operation; the limit is ${limit}`);
     }
   });
+
+type Entrance = 'startNode' | 'startReplica' | 'connect';
+
+interface Caller {
+  readonly maps: { readonly data: ClusterMap };
+  query(name: 'ofOwnThread'): Promise<Allocated>;
+  stop(): Promise<unknown>;
+}
+
+/** Starts a sole member that stores no snapshot before it stops. */
+async function enter(t: ExecutionContext, entrance: Entrance): Promise<Caller> {
+  const storage = dataFolder(t);
+  const common = { storage, snapshotEveryBytes: 2 ** 30, logger: false } as const;
+  const transport = `tcp+unix://${storage}`;
+  const started: Caller[] = [];
+  t.teardown(async () => {
+    for (const each of started) await each.stop();
+  });
+  const first =
+    entrance === 'startReplica'
+      ? await startReplica({ ...common, member: new URL('../allocations.js', import.meta.url) })
+      : await startNode({ ...common, id: 'a', members: ['a'], transport, member });
+  started.unshift(first as unknown as Caller);
+  if (entrance === 'connect')
+    started.unshift((await connect({ members: ['a'], transport, member, logger: false })) as unknown as Caller);
+  return started[0] as Caller;
+}
+
+const rounds = 5;
+
+/**
+ * Returns the bytes that one call allocates in all threads. Timers and repeated requests add bytes on a busy machine, and the first round fills caches
+ * and buffers. So the cheapest round counts.
+ */
+async function allocatedBy(
+  caller: Caller,
+  count: number,
+  call: (round: number) => Promise<unknown>,
+): Promise<Allocated> {
+  const total = async (): Promise<Allocated> => {
+    const ofThread = await caller.query('ofOwnThread');
+    const own = allocated();
+    return { onHeap: own.onHeap + ofThread.onHeap, offHeap: own.offHeap + ofThread.offHeap };
+  };
+  const least = { onHeap: Number.POSITIVE_INFINITY, offHeap: Number.POSITIVE_INFINITY };
+  for (let round = 0; round < rounds; round += 1) {
+    const before = await total();
+    await call(round);
+    const after = await total();
+    for (const kind of ['onHeap', 'offHeap'] as const)
+      least[kind] = Math.min(least[kind], (after[kind] - before[kind]) / count);
+  }
+  return least;
+}
+
+/** Small calls share batches. A large call runs alone, so that its count does not depend on the size of batches. */
+const shapes = {
+  small: { bytes: 1_500, count: 64, inFlight: 64 },
+  large: { bytes: 200_000, count: 4, inFlight: 1 },
+};
+
+// `copies` limits the bytes outside the heap, as a multiple of the value's size. It leaves room for less than one further copy. A `set` needs one copy
+// at the call, and one for the log. A link adds the frame of the sender, the buffers of Node.js for the socket, and the frame of the receiver.
+for (const [entrance, size, limits] of [
+  ['startNode', 'small', { set: { copies: 2.5, onHeap: 15_000 }, get: { copies: 2.5, onHeap: 6_500 } }],
+  ['startNode', 'large', { set: { copies: 2.5, onHeap: 115_000 }, get: { copies: 2.5, onHeap: 25_000 } }],
+  ['startReplica', 'small', { set: { copies: 5.6, onHeap: 19_500 }, get: { copies: 9.8, onHeap: 8_500 } }],
+  ['startReplica', 'large', { set: { copies: 5.6, onHeap: 210_000 }, get: { copies: 8.8, onHeap: 115_000 } }],
+  ['connect', 'small', { set: { copies: 5.6, onHeap: 18_500 }, get: { copies: 8.8, onHeap: 8_000 } }],
+  ['connect', 'large', { set: { copies: 6.6, onHeap: 1_700_000 }, get: { copies: 8.8, onHeap: 1_700_000 } }],
+] as const)
+  test.serial(`costs: the bytes of a ${size} set and get, through ${entrance}`, async (t) => {
+    const caller = await enter(t, entrance);
+    const { bytes, count, inFlight } = shapes[size];
+    const value = new Uint8Array(bytes).fill(7);
+    // Each round has keys of its own, so that no cache answers a `get`.
+    const forKeys = (call: (key: string) => Promise<unknown>) => async (round: number) => {
+      for (let at = 0; at < count; at += inFlight)
+        await Promise.all(Array.from({ length: inFlight }, (_, next) => call(`${round}/${at + next}`)));
+    };
+    const calls = {
+      set: forKeys((key) => caller.maps.data.set(key, value)),
+      get: forKeys((key) => caller.maps.data.get(key)),
+    };
+    // The first two writes of a key also allocate its page.
+    for (let round = 0; round < 2 * rounds; round += 1) await calls.set(round % rounds);
+    for (const name of ['set', 'get'] as const) {
+      const { onHeap, offHeap } = await allocatedBy(caller, count, calls[name]);
+      const copies = offHeap / bytes;
+      t.log(`${name}: ${copies.toFixed(2)} copies, and ${Math.round(onHeap)} bytes on the heap`);
+      t.true(copies >= 1 && copies <= limits[name].copies, `${name}: ${copies} copies`);
+      t.true(onHeap > 0 && onHeap <= limits[name].onHeap, `${name}: ${onHeap} bytes on the heap`);
+    }
+  });
+
+test.serial('costs: a snapshot allocates much less than the size of its maps', async (t) => {
+  const caller = await enter(t, 'startNode');
+  const value = new Uint8Array(200_000);
+  for (let at = 0; at < 100; at += 1) await caller.maps.data.set(`${at}`, value);
+  const before = allocated();
+  await caller.stop();
+  const copies = (allocated().offHeap - before.offHeap) / (100 * value.length);
+  t.log(`${copies.toFixed(2)} copies`);
+  t.true(copies > 0.05 && copies < 0.5, `${copies} copies`);
+});

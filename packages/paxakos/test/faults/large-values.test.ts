@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { startReplica } from '../../src/index.ts';
+import { startNode, startReplica } from '../../src/index.ts';
 
 test('replica: stores many large byte arrays as they are, and another replica reads them', async (t) => {
   const options = { storage: dataFolder(t), maps: { m: true }, logger: false } as const;
@@ -17,3 +17,44 @@ test('replica: stores many large byte arrays as they are, and another replica re
   const bytes = values.reduce((sum, { length }) => sum + length, 0);
   t.true((await reader.maps.getLimits()).bytes < 1.01 * bytes);
 });
+
+for (const entrance of ['startNode', 'startReplica'] as const)
+  test(`${entrance}: neither a writer nor a reader can change a stored value, and no later write does`, async (t) => {
+    const options = { storage: dataFolder(t), maps: { m: true }, logger: false } as const;
+    const start = async () =>
+      entrance === 'startReplica'
+        ? await startReplica(options)
+        : await startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:' });
+    await using first = await start();
+    if ('takeSnapshot' in first) first.on('apply', ({ entry }) => Reflect.get(Object(entry), 'bytes')?.fill(0));
+    const { m } = first.maps;
+    const { version: after } = await m.set('begin', 0);
+    const values = [200_000, 200_000, 1_500, 150_000, 600, 300_000].map(
+      (length) => new Uint8Array(randomBytes(length)),
+    );
+    for (const [at, value] of values.entries()) {
+      const given = value.slice();
+      const setting = m.set(`k${at}`, given);
+      given.fill(0);
+      await setting;
+      const read = (await m.get(`k${at}`))?.value as Uint8Array;
+      read.fill(0);
+    }
+    const spoil = ({ value }: { readonly value: unknown }, at: number): boolean => {
+      const isIntact = Buffer.from(values[at] as Uint8Array).equals(value as Uint8Array);
+      new Uint8Array((value as Uint8Array).buffer).fill(0);
+      return isIntact;
+    };
+    // A watch from an earlier version reads the history, and `entries` reads the pages.
+    const check = async ({ maps }: typeof first): Promise<void> => {
+      const changes = maps.m.watch({ prefix: 'k' }, { after });
+      for (const at of values.keys()) t.true(spoil((await changes.next()).value, at));
+      await changes.return?.();
+      t.true((await maps.m.entries({ prefix: 'k' })).every(spoil));
+    };
+    await check(first);
+    await check(first);
+    await first.stop();
+    await using second = await start();
+    await check(second);
+  });

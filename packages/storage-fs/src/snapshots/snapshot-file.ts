@@ -20,6 +20,8 @@ import { storageErrors } from '../storage-errors.ts';
 
 /** The number of blocks that are written or read at once. */
 const blocksAtOnce = 16;
+/** At most this many blocks wait for the write before them. A file thread writes no more in one call. */
+const waitingBlocksMax = 32;
 /** The number of blocks that are written between two syncs. */
 const blocksPerSync = 128;
 
@@ -96,7 +98,7 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
         end();
         block = spare.pop() ?? new Uint8Array(snapshotBlockBytes);
         filled = 4;
-        if (full.length >= (writing === undefined ? blocksAtOnce : blocksPerSync)) await flush();
+        if (full.length >= (writing === undefined ? blocksAtOnce : waitingBlocksMax)) await flush();
       }
     }
     const bytesLength = index * snapshotDataBytes + filled - 4;

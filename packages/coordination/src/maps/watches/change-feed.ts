@@ -1,5 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { combinedState } from '../../state/combined/coordinated.ts';
+import { detachedChange } from '../../state/entries/change-history.ts';
 import { type KeySelection, SelectionIndex } from '../../state/entries/key-selection.ts';
 import type { MapChange } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
@@ -83,8 +84,14 @@ export class ChangeFeed {
         if (refusal !== undefined) subscription.receiver.fail(refusal);
       }
     const changes = complete ?? table.rememberedAfter(from);
-    for (const change of changes)
-      this.#index.forEachOf(change, ({ after, receiver }) => change.version > after && receiver.add(change));
+    for (const change of changes) {
+      // A receiver may keep the change for longer than the history does.
+      let kept: MapChange | undefined;
+      this.#index.forEachOf(change, ({ after, receiver }) => {
+        kept ??= detachedChange(change);
+        if (change.version > after) receiver.add(kept);
+      });
+    }
     this.onChanges?.(changes);
   }
 }

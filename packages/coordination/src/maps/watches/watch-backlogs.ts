@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { detached, Fifo } from '@paxakos/core/internal';
+import { Fifo } from '@paxakos/core/internal';
 import { bytesOf, changeBytesMax, changesMax } from '../../state/entries/change-history.ts';
 import { idOf, type KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapChange } from '../../state/entries/map-entry.ts';
@@ -85,7 +85,7 @@ export class WatchBacklogs {
   }
 
   #add(backlog: Backlog, change: MapChange): void {
-    backlog.changes.push(change.value === undefined ? change : { ...change, value: detached(change.value) });
+    backlog.changes.push(change);
     backlog.bytes += bytesOf(change);
     this.#changesBytes += bytesOf(change) + changeOverheadBytes;
     this.#dropWhile(backlog, () => backlog.changes.size > changesMax || backlog.bytes > changeBytesMax);

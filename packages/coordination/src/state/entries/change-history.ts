@@ -1,3 +1,4 @@
+import { detached } from '@paxakos/core/internal';
 import { idOf, type KeyAddress } from './key-selection.ts';
 import type { MapChange, MapOperation } from './map-entry.ts';
 
@@ -24,6 +25,11 @@ export function excessAt(changes: number, bytes: number): string | undefined {
   return bytes > entryBytesMax ? `changes ${bytes} bytes` : undefined;
 }
 
+/** Returns a change that keeps little more than its value in memory. In the history, a value may be a view of its whole batch. */
+export function detachedChange(change: MapChange): MapChange {
+  return change.value === undefined ? change : { ...change, value: detached(change.value) };
+}
+
 /** Is told of each change to a key, except jobs. Its methods are called while an entry is applied, so they must not throw. */
 export interface ChangeObserver {
   onChange(address: KeyAddress): void;
@@ -46,6 +52,8 @@ export class ChangeHistory {
   #bytes: number;
   /** The history contains exactly the changes after this version. */
   base: number;
+  /** The size of all changes that were ever added. */
+  addedBytes = 0;
 
   /** `onDrop` is called with each change that drops out of the history. */
   constructor(changes: readonly MapChange[], base: number, onDrop: DropListener) {
@@ -62,7 +70,9 @@ export class ChangeHistory {
     this.#changes.push(change);
     this.#ids.push(id);
     this.#lastVersions.set(id, change.version);
-    this.#bytes += bytesOf(change);
+    const bytes = bytesOf(change);
+    this.#bytes += bytes;
+    this.addedBytes += bytes;
     while (this.#changes.length - this.#first > changesMax || this.#bytes > changeBytesMax) {
       const oldest = this.#changes[this.#first] as MapChange;
       const oldestId = this.#ids[this.#first] as string;
@@ -77,6 +87,12 @@ export class ChangeHistory {
     this.#changes.splice(0, this.#first);
     this.#ids.splice(0, this.#first);
     this.#first = 0;
+  }
+
+  /** Copies those values after a version that are a small part of their buffer. */
+  detachAfter(version: number): void {
+    const changes = this.after(version).map(detachedChange);
+    this.#changes.splice(this.#changes.length - changes.length, changes.length, ...changes);
   }
 
   /** Returns true if the key has not changed after `version`. Returns false if the history does not reach back that far. */

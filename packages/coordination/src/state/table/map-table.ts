@@ -1,5 +1,5 @@
 import { type ApplyContext, type ApplyHandlers, UnknownEntryError } from '@paxakos/core/contracts';
-import { markBinary } from '@paxakos/core/internal';
+import { detached, markBinary } from '@paxakos/core/internal';
 import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { LeaseTable } from '@paxakos/leaser';
@@ -338,7 +338,9 @@ export class MapTable {
     if (version > mapsVersion || version === runsVersion - 1) known({ type, version }, mapsVersion);
     this.#enter(version);
     if (version >= jobsVersion) this.#beginJobsOf(context.round);
-    const calls = decodeBatch(bytes) ?? [];
+    // The history keeps views of these bytes.
+    const batch = version === 0 ? bytes : detached(bytes);
+    const calls = decodeBatch(batch) ?? [];
     const allowed = calls.filter((call) => call !== 'refused');
     const isValid =
       excessOf(allowed.flatMap(({ operations }) => operations)) === undefined &&
@@ -349,7 +351,13 @@ export class MapTable {
         versionOf: (address) => this.#recordOf(address)?.version ?? 0,
         apply: (call, rank) => this.#call(call, rank),
       });
-    return encodeOutcomes(version < datesVersion ? apply() : this.lifetimes.atTime(timeOfBatch(bytes), apply));
+    const versionBefore = this.#version;
+    const { addedBytes } = this.#history;
+    const outcomes = version < datesVersion ? apply() : this.lifetimes.atTime(timeOfBatch(bytes), apply);
+    // The changes of a batch leave the history together. So they need copies only if they are a small part of the batch, as when other calls fail.
+    const keptBytes = this.#history.addedBytes - addedBytes;
+    if (keptBytes > 0 && 2 * keptBytes < batch.buffer.byteLength) this.#history.detachAfter(versionBefore);
+    return encodeOutcomes(outcomes);
   }
 
   #createQueue(frozen?: FrozenQueue): TransactionQueue {
