@@ -2,6 +2,7 @@
 import { type MessagePort, parentPort } from 'node:worker_threads';
 import { type HostContext, hostMember } from './replica/hosting/host-member.ts';
 import type { TakeoverState } from './replica/hosting/takeover.ts';
+import { boundGarbage } from './replica/thread/bound-garbage.ts';
 import { portableOf } from './replica/thread/portable-error.ts';
 import { remoteSchemas } from './replica/thread/remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './replica/thread/thread-messages.ts';
@@ -15,6 +16,7 @@ const portable = (error: unknown) => (error === undefined ? undefined : portable
 /** Hosts the member until the parent asks for the stop. The thread never waits for its parent, whose event loop may be blocked. */
 export async function runThread(version: number, task: unknown, functions?: object): Promise<void> {
   if (version !== threadVersion) throw new Error('it belongs to another release of paxakos');
+  boundGarbage();
   const stopping = new AbortController();
   const connected = new AbortController();
   parentPort?.on('message', (message) => (message === 'stop' ? stopping : connected).abort());

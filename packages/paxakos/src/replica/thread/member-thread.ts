@@ -17,8 +17,12 @@ import { threadProgram } from './thread-program.ts';
 import { connectionDefaults, threadFlags } from './thread-settings.ts';
 import type { ThreadTask } from './thread-task.ts';
 
-/** Reserve only 64 MB of virtual memory for the thread's code. The default is 512 MB, and the whole process aborts if that exceeds `ulimit -v`. */
-const resourceLimits = { codeRangeSizeMb: 64 };
+const resourceLimits = {
+  // By default, the thread reserves 512 MB of virtual memory for its code, and the whole process aborts if that exceeds `ulimit -v`.
+  codeRangeSizeMb: 64,
+  // By default, the young generation grows to 64 MB of garbage. This limit does not concern the data, which is in the old generation.
+  maxYoungGenerationSizeMb: 12,
+};
 /** The number of threads that are still loading, and so have not reserved their virtual memory yet. */
 let loadingCount = 0;
 
