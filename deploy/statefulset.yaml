@@ -49,7 +49,7 @@ spec:
           livenessProbe: { httpGet: { path: /livez, port: admin }, periodSeconds: 10, timeoutSeconds: 5 }
           readinessProbe: { httpGet: { path: /readyz, port: admin }, periodSeconds: 2, timeoutSeconds: 2 }
           lifecycle: { preStop: { sleep: { seconds: 5 } } }
-          resources: { requests: { cpu: 100m, memory: 640Mi } }
+          resources: { requests: { cpu: 100m, memory: 512Mi }, limits: { memory: 512Mi } }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
       volumes:
         - { name: secrets, secret: { secretName: paxakos } }
