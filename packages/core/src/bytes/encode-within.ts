@@ -6,7 +6,7 @@ import type { Allocate } from './spare-buffer.ts';
 /** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
 /** The greatest length of a number in JSON. */
-export const numberLengthMax = 25;
+const numberLengthMax = 25;
 
 /**
  * Marks the `encode` function of a codec whose output is a new array, and never shorter than JSON with raw bytes. So `encodeWithin` can refuse a
@@ -55,7 +55,7 @@ export function roughBytesOf(value: unknown, bytesMax: number): number {
 }
 
 /** Computes a lower bound for the length of a value's JSON. Stops once the bound exceeds `lengthMax`, or the value is nested too deeply. */
-class JsonMeter {
+export class JsonMeter {
   length = 0;
   /** The objects and arrays that enclose the value at which counting stopped. */
   readonly enclosing: object[] = [];
@@ -69,13 +69,13 @@ class JsonMeter {
 
   /** Adds the length of a value. Returns false if counting has stopped at a limit. */
   add(value: unknown, depth: number): boolean {
-    if (typeof value === 'string') return this.#count(value.length + 2);
-    if (typeof value === 'number') return this.#count(this.#lengthOf(value));
-    if (typeof value !== 'object' || value === null) return this.#count('null'.length);
-    if (ArrayBuffer.isView(value)) return this.#count(value.byteLength);
+    if (typeof value === 'string') return this.count(value.length + 2);
+    if (typeof value === 'number') return this.count(this.#lengthOf(value));
+    if (typeof value !== 'object' || value === null) return this.count('null'.length);
+    if (ArrayBuffer.isView(value)) return this.count(value.byteLength);
     // The options of a call may have a signal, whose inherited keys take longer to list than a small write.
     if (value instanceof AbortSignal) return true;
-    if (depth < depthMax && this.#count(1) && this.#addContents(value, depth + 1)) return true;
+    if (depth < depthMax && this.count(1) && this.#addContents(value, depth + 1)) return true;
     this.enclosing.push(value);
     return false;
   }
@@ -89,7 +89,7 @@ class JsonMeter {
 
   #addContents(value: object, depth: number): boolean {
     if (Array.isArray(value)) {
-      if (!this.#count(value.length)) return false;
+      if (!this.count(value.length)) return false;
       for (const item of value) if (!this.add(item, depth)) return false;
     } else if (isFrozenMap(value)) {
       for (const pair of value) if (!this.add(pair, depth)) return false;
@@ -98,12 +98,12 @@ class JsonMeter {
         // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
         if (!Object.prototype.hasOwnProperty.call(value, key)) continue;
         const item = (value as Readonly<Record<string, unknown>>)[key];
-        if (item !== undefined && !(this.#count(key.length + 4) && this.add(item, depth))) return false;
+        if (item !== undefined && !(this.count(key.length + 4) && this.add(item, depth))) return false;
       }
     return true;
   }
 
-  #count(length: number): boolean {
+  count(length: number): boolean {
     this.length += length;
     return this.length <= this.#lengthMax;
   }

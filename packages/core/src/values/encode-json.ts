@@ -1,6 +1,6 @@
 import { fromBase64, toBase64 } from '../bytes/base64.ts';
 import { BinaryBlocks, BlockReader, isBinaryForm, withBase64 } from '../bytes/binary-form.ts';
-import { exceedsAsJson, numberLengthMax } from '../bytes/encode-within.ts';
+import { JsonMeter } from '../bytes/encode-within.ts';
 import { isBytes } from '../bytes/is-bytes.ts';
 import type { Allocate } from '../bytes/spare-buffer.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
@@ -130,50 +130,39 @@ function mayHoldSpecialKeys(text: string): boolean {
  * messages contain `path`, the value's location. A property that is `undefined` is left out, unless the value `isState`.
  */
 export function escaped(value: unknown, path: Path, isState = false): unknown {
-  return escapedValue(value, path, new Walk(isState));
+  return escapedValue(value, path, { isState, meter: undefined });
 }
 
-/** Like `escaped`, but returns `undefined` if `exceedsAsJson` holds for the value. The time depends on the limit, and not on the size of the value. */
+/** Like `escaped`, but returns `undefined` as soon as the JSON is certainly longer than `lengthMax`. So it saves the walk of `exceedsAsJson`. */
 export function escapedWithin(value: unknown, lengthMax: number): unknown {
-  const walk = new Walk(false, lengthMax, () => exceedsAsJson(value, lengthMax));
+  const meter = new JsonMeter(lengthMax);
+  const path: Path = [];
   try {
-    return escapedValue(value, [], walk);
+    return escapedValue(value, path, { isState: false, meter });
   } catch (error) {
-    if (error === walk) return undefined;
-    throw error;
+    if (error !== meter) throw error;
   }
+  // A circular value gets its own error, which names the circular reference.
+  const enclosing = [value, ...path.map((_, at) => path.slice(0, at + 1).reduce(follow, value))].filter(Boolean);
+  return new Set(enclosing).size < enclosing.length ? escaped(value, []) : undefined;
 }
 
-/** One run of `escaped`. It adds up generous estimates of lengths, so only a value that is near its limit needs the further walk of `isTooLong`. */
-class Walk {
+interface Walk {
   readonly isState: boolean;
-  #lengthLeft: number;
-  readonly #isTooLong: (() => boolean) | undefined;
-
-  constructor(isState: boolean, lengthMax = unlimited, isTooLong?: () => boolean) {
-    this.isState = isState;
-    this.#lengthLeft = lengthMax;
-    this.#isTooLong = isTooLong;
-  }
-
-  /** Throws this object if the value is too long. */
-  add(length: number): void {
-    this.#lengthLeft -= length;
-    if (this.#lengthLeft >= 0) return;
-    if (this.#isTooLong?.()) throw this;
-    this.#lengthLeft = unlimited;
-  }
+  readonly meter: JsonMeter | undefined;
 }
 
-/** The greatest length of an item or a property in JSON, apart from its strings and its contents. */
-const itemLengthMax = numberLengthMax + 4;
-/** The greatest integer that V8 stores without an allocation. */
-const unlimited = 2 ** 30 - 1;
+/** Counts a length, and a value that contains no others. Throws the meter at its limit. */
+function measure({ meter }: Walk, length: number, leaf?: unknown): void {
+  if (meter !== undefined && !(meter.count(length) && (leaf === undefined || meter.add(leaf, 0)))) throw meter;
+}
+
+const follow = (from: unknown, step: string | number): unknown => (Object(from) as Record<string, unknown>)[step];
 
 function escapedValue(value: unknown, path: Path, walk: Walk): unknown {
   switch (typeof value) {
     case 'string':
-      walk.add(value.length);
+      measure(walk, 0, value);
       return value;
     case 'boolean':
       return value;
@@ -186,8 +175,8 @@ function escapedValue(value: unknown, path: Path, walk: Walk): unknown {
       if (Array.isArray(value)) return escapedArray(value, path, walk);
       // Most objects are literals, which need none of the slower checks below.
       if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path, walk);
-      if (isBytes(value)) walk.add(value.length);
-      else if (value instanceof StateMap || value instanceof BytesMap) walk.add(value.size);
+      if (isBytes(value)) measure(walk, value.length);
+      else if (value instanceof StateMap || value instanceof BytesMap) measure(walk, value.size);
       if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: toBase64(value) } : new LongBytes(value);
       if (value instanceof StateMap) return { [mapKey]: escapedValue([...frozenMap(value, path)], path, walk) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escapedValue([...frozenMap(value, path)], path, walk) };
@@ -216,7 +205,6 @@ const classOf = (value: object): string => String(value.constructor?.name || 'in
  */
 function tooDeep(value: object, path: Path): InvalidError {
   const problem = `nested deeper than ${depthMax} levels`;
-  const follow = (from: unknown, step: string | number): unknown => (Object(from) as Record<string, unknown>)[step];
   const steps = path.findIndex((_, at) => path.slice(-at - 1).reduce(follow, value) === value) + 1;
   if (steps === 0) return refused(value, [...path.slice(0, 16), '…'], `it is ${problem}`);
   const end = path.findLastIndex((step, at) => step !== path[at - steps]) + 1;
@@ -224,12 +212,14 @@ function tooDeep(value: object, path: Path): InvalidError {
 }
 
 function escapedArray(array: readonly unknown[], path: Path, walk: Walk): unknown {
-  walk.add(array.length * itemLengthMax);
+  measure(walk, 1 + array.length);
   let copy: unknown[] | undefined;
   for (let index = 0; index < array.length; index++) {
     const item = array[index];
-    if (typeof item === 'string') walk.add(item.length);
-    if (isLeaf(item)) continue;
+    if (isLeaf(item)) {
+      measure(walk, 0, item);
+      continue;
+    }
     path.push(index);
     const plain = escapedValue(item, path, walk);
     path.pop();
@@ -251,9 +241,10 @@ function escapedObject(object: object, path: Path, walk: Walk): unknown {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
-    walk.add(itemLengthMax + key.length + (typeof item === 'string' ? item.length : 0));
     const isSpecial = isSpecialKey(key);
-    if (isLeaf(item) && !isSpecial) continue;
+    const isUnchanged = isLeaf(item) && !isSpecial;
+    if (item !== undefined) measure(walk, key.length + 4, isUnchanged ? item : undefined);
+    if (isUnchanged) continue;
     path.push(key);
     if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
     // `JSON.stringify` leaves out a property that is `undefined`.

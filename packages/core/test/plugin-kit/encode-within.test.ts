@@ -1,8 +1,10 @@
 // Goal: a value is refused exactly if its bytes exceed the limit, and the refusal reads no more of it than the limit holds.
 import test from 'ava';
 import { BytesMap, jsonCodec, StateMap } from '../../src/index.ts';
-import { encodeWithin, writingJson } from '../../src/internal/index.ts';
+import { binaryCodecOf, encodeWithin, writingJson } from '../../src/internal/index.ts';
+import { escapedWithin } from '../../src/values/encode-json.ts';
 
+const codecs = [jsonCodec, binaryCodecOf(jsonCodec)];
 const times = <Item>(length: number, item: (at: number) => Item): Item[] => Array.from({ length }, (_, at) => item(at));
 
 test('encodeWithin: takes a value of exactly the limit, and refuses one more byte', (t) => {
@@ -25,11 +27,12 @@ test('encodeWithin: takes a value of exactly the limit, and refuses one more byt
     new BytesMap([['a', Uint8Array.of(1)]]).freeze(),
     times(20_000, (at) => at / 7),
   ];
-  for (const value of values) {
-    const bytes = jsonCodec.encode(value);
-    t.is(Buffer.compare(encodeWithin(jsonCodec, value, bytes.length) as Uint8Array, bytes), 0);
-    t.is(encodeWithin(jsonCodec, value, bytes.length - 1), undefined);
-  }
+  for (const codec of codecs)
+    for (const value of values) {
+      const bytes = codec.encode(value);
+      t.is(Buffer.compare(encodeWithin(codec, value, bytes.length) as Uint8Array, bytes), 0);
+      t.is(encodeWithin(codec, value, bytes.length - 1), undefined);
+    }
 });
 
 test('H114: encodeWithin: refuses each kind of huge value without encoding it', (t) => {
@@ -56,13 +59,18 @@ test('H114: encodeWithin: refuses each kind of huge value without encoding it', 
     reads = 0;
     t.is(encodeWithin({ ...jsonCodec, encode: writingJson(() => t.fail(kind)) }, { value }, 100_000), undefined);
     t.true(reads <= 100, `${kind}: ${reads} reads`);
+    reads = 0;
+    t.is(escapedWithin({ value }, 100_000), undefined, kind);
+    t.true(reads <= 100, `${kind}: ${reads} reads`);
   }
 });
 
 test('encodeWithin: the codec names a cycle and a Map, and another codec may compress', (t) => {
   const circular: Record<string, unknown> = { text: 'x'.repeat(100) };
   Object.assign(circular, { self: circular });
-  for (const limit of [1_000, 1e6]) t.throws(() => encodeWithin(jsonCodec, circular, limit), { message: /circular/ });
+  for (const codec of codecs)
+    for (const limit of [200, 1_000, 1e6])
+      t.throws(() => encodeWithin(codec, circular, limit), { message: /circular/ });
   t.throws(() => encodeWithin(jsonCodec, new Map(times(1_000, (at) => [at, at])), 100), { message: /no Map/ });
   t.deepEqual(encodeWithin({ ...jsonCodec, encode: () => Uint8Array.of(1) }, 'x'.repeat(100), 1), Uint8Array.of(1));
 });
