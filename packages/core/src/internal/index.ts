@@ -42,7 +42,7 @@ export type { IncarnationId } from '../contracts/numbers.ts';
 export type { Pace } from '../contracts/pace.ts';
 export { placeOf } from '../contracts/place-of.ts';
 export { recoveryAdvice } from '../contracts/recovery-advice.ts';
-export { type SavedSnapshot, transientChunks } from '../contracts/snapshot-check.ts';
+export { transientChunksOf } from '../contracts/snapshot-check.ts';
 export { type FakeClock, fakeTime } from '../platform/fake-time.ts';
 export { checkPlain } from '../plugin-kit/check-names.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { startNode, startReplica } from '../../src/index.ts';
+import { fsStorage, startNode, startReplica } from '../../src/index.ts';
 
 test('replica: stores many large byte arrays as they are, and another replica reads them', async (t) => {
   const options = { storage: dataFolder(t), maps: { m: true }, logger: false } as const;
@@ -58,3 +58,40 @@ for (const entrance of ['startNode', 'startReplica'] as const)
     await using second = await start();
     await check(second);
   });
+
+test('a voter cannot change a stored value through the entry of a proposal', async (t) => {
+  let spoiled = 0;
+  const contemplateProposal = ({ entry }: { entry(): unknown }) => {
+    const bytes: Uint8Array | undefined = Object(entry()).bytes;
+    if (bytes !== undefined && bytes.length > 4_000) spoiled += bytes.fill(0).length;
+    return { vote: 'yea' } as const;
+  };
+  const options = { members: ['a', 'b'], transport: 'memory:', cluster: 'voters', logger: false } as const;
+  const start = (id: string) => startNode({ ...options, id, maps: { m: true }, voter: { contemplateProposal } });
+  const nodes = await Promise.all(options.members.map(start));
+  t.teardown(() => Promise.all(nodes.map((node) => node.stop())).then(() => {}));
+  const value = 'x'.repeat(5_000);
+  await nodes[0]?.maps.m.set('k', value);
+  for (const node of nodes) t.is((await node.maps.m.get('k'))?.value, value);
+  t.true(spoiled > 0);
+});
+
+test('a wrapper of the storage gets to replace the chunks of a snapshot', async (t) => {
+  const storage = fsStorage({ directory: dataFolder(t) });
+  const save = storage.saveSnapshot.bind(storage);
+  let chunks = 0;
+  storage.saveSnapshot = (snapshot, cluster) => {
+    const counted = async function* () {
+      for await (const chunk of snapshot) {
+        chunks += 1;
+        yield chunk;
+      }
+    };
+    return save({ ...snapshot, [Symbol.asyncIterator]: counted }, cluster);
+  };
+  const options = { id: 'a', members: ['a'], transport: 'memory:', cluster: 'wrapped', logger: false } as const;
+  const node = await startNode({ ...options, storage, maps: { m: true } });
+  await node.maps.m.set('k', 1);
+  await node.stop();
+  t.true(chunks > 0);
+});

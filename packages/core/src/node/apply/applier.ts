@@ -283,7 +283,7 @@ export class Applier {
       try {
         const type = typeOf(proposal.entry);
         this.checkType(type);
-        entry = entryCodec.decode(proposal.entry, type);
+        entry = entryCodec.decode(proposal.entry, type, true);
         id = entry.id;
         this.#context.round = round;
         outcome = synchronous(this.applyTo(state, entry as never, this.#context));
