@@ -76,7 +76,7 @@ function burst(name: string, title: string, mbMax: number): Target {
   };
 }
 
-export const growthRatioMax = 1.5;
+const growthRatioMax = 1.5;
 
 /** The operation that the crowd slows down most counts. */
 function growth({ name, kind, place, pairs }: Growth): Target {

@@ -1,13 +1,12 @@
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
-import { growths } from '../compare/cases.ts';
 import { figure, type Report, rateOf, timeOf } from '../compare/report.ts';
-import { growthRatioMax } from '../compare/targets.ts';
 
 /** A phone shows a plot of this width at almost its full size. So each label stands above its bar, and a title has two lines. */
 const width = 360;
 const [margin, titleHeight, rowHeight] = [12, 52, 34];
-const [ownColour, otherColour, missColour] = ['#2f81f7', '#8b949e', '#e5534b'];
+const ownColour = '#2f81f7';
+const otherColour = '#8b949e';
 
 /** A plot brings its own background, so that it is readable even if the page has another theme than the system. */
 const style =
@@ -90,17 +89,16 @@ export function plotsOf(report: Report): Readonly<Record<string, string>> {
       'Locks and maps',
       coordinationPanels.map((panel) => barsOf(panel, report)),
     ),
-    'growth.svg': stack('Operations beside many others', [growthOf(report)]),
   };
 }
 
 type Drawing = Plot.PlotOptions & { readonly height: number };
 
-function titleOf(title: string, subtitle: string, marginLeft: number, marginTop: number): Plot.Markish {
-  const corner = { frameAnchor: 'top-left', dx: margin - marginLeft } as const;
+function titleOf(title: string, subtitle: string): Plot.Markish {
+  const corner = { frameAnchor: 'top-left' } as const;
   return [
-    Plot.text([title], { ...corner, dy: margin - marginTop, fontWeight: 'bold' }),
-    Plot.text([subtitle], { ...corner, dy: margin + 18 - marginTop }),
+    Plot.text([title], { ...corner, dy: margin - titleHeight, fontWeight: 'bold' }),
+    Plot.text([subtitle], { ...corner, dy: margin + 18 - titleHeight }),
   ];
 }
 
@@ -120,48 +118,10 @@ function barsOf({ title, subtitle, isTime, bars }: Panel, { samples }: Report): 
     x: { axis: null },
     y: { axis: null, domain: rows.map(({ label }) => label), padding: 0 },
     marks: [
-      titleOf(title, subtitle, margin, titleHeight),
+      titleOf(title, subtitle),
       Plot.barX(rows, { x: 'value', y: 'label', fill, insetTop: 21, insetBottom: 4 }),
       Plot.text(rows, { ...aboveBar, text: 'label', frameAnchor: 'left' }),
       Plot.text(rows, { ...aboveBar, text, frameAnchor: 'right' }),
-    ],
-  };
-}
-
-function growthOf({ samples }: Report): Drawing {
-  const cells = growths.flatMap(({ kind, place, pairs }) =>
-    pairs.flatMap(({ operation, ...names }) => {
-      const [few, many] = [samples[names.few], samples[names.many]];
-      return few && many ? [{ crowd: `${kind}, ${place}`, operation, ratio: timeOf(many) / timeOf(few) }] : [];
-    }),
-  );
-  type Cell = (typeof cells)[number];
-  const crowds = [...new Set(cells.map(({ crowd }) => crowd))];
-  const [marginLeft, marginTop] = [146, titleHeight + 22];
-  const position = { x: 'operation', y: 'crowd' };
-  const fill = ({ ratio }: Cell): string => (ratio > growthRatioMax ? missColour : ownColour);
-  return {
-    height: marginTop + crowds.length * rowHeight + margin,
-    margin,
-    marginLeft,
-    marginTop,
-    x: {
-      domain: new Set(cells.map(({ operation }) => operation)),
-      axis: 'top',
-      label: null,
-      tickSize: 0,
-      padding: 0.03,
-    },
-    y: { domain: crowds, label: null, tickSize: 0 },
-    marks: [
-      titleOf(
-        'Median time beside 10,000',
-        `divided by that beside 100 (red: above ${growthRatioMax})`,
-        marginLeft,
-        marginTop,
-      ),
-      Plot.cell(cells, { ...position, fill, fillOpacity: 0.35 }),
-      Plot.text(cells, { ...position, text: ({ ratio }: Cell) => ratio.toFixed(ratio < 10 ? 2 : 0) }),
     ],
   };
 }

@@ -4,12 +4,13 @@ import { fileURLToPath } from 'node:url';
 import { cases } from '../compare/cases.ts';
 import { caseTable, type Report } from '../compare/report.ts';
 import { isMeasured, select } from '../compare/targets.ts';
+import { peerTable } from './peer-table.ts';
 import { plotsOf } from './plots.ts';
 import { replaceParts } from './replace-parts.ts';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Writes the report of a JSON file into the marked parts of `bench/README.md`, and its plots into `docs/performance`. */
+/** Writes the report of a JSON file into the marked parts of the manual and of both READMEs, and its plots into `docs/performance`. */
 export function writePage(file: string, root: string = repository): void {
   const report = readReport(file);
   const missing = select(undefined).filter((name) => !isMeasured(report, name));
@@ -26,6 +27,8 @@ export function writePage(file: string, root: string = repository): void {
   };
   const plots = plotsOf(report);
   replaceParts(join(root, 'bench', 'README.md'), parts);
+  replaceParts(join(root, 'README.md'), { peers: peerTable(report, ['etcd']) });
+  replaceParts(join(root, 'docs', 'performance.md'), { peers: peerTable(report, ['etcd', 'Redis']) });
   const folder = join(root, 'docs', 'performance');
   mkdirSync(folder, { recursive: true });
   for (const [name, svg] of Object.entries(plots)) writeFileSync(join(folder, name), svg);

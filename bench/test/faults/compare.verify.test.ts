@@ -39,12 +39,14 @@ test('bench: --only measures a target with its reference, and writes the report,
     ['follower', 'follower2', 'leader'].map((role) => `append-1.${role}.1.cpuprofile`),
   );
   const page = join(scope.directory, 'bench', 'README.md');
-  await mkdir(join(scope.directory, 'bench'));
-  await copyFile(new URL('../../../README.md', import.meta.url), page);
+  for (const folder of ['bench', 'docs']) await mkdir(join(scope.directory, folder));
+  for (const path of ['bench/README.md', 'README.md', 'docs/performance.md'])
+    await copyFile(new URL(`../../../../${path}`, import.meta.url), join(scope.directory, path));
   writePage(json, scope.directory);
   const text = await readFile(page, 'utf8');
   t.true(text.includes(stdout.split('\n').find((line) => line.startsWith('| append-1 ')) as string));
   t.notRegex(text, /\| (yes|NO) /);
+  t.regex(await readFile(join(scope.directory, 'README.md'), 'utf8'), /^\| sets, 64 in flight \| +\| +\| +\|$/m);
   t.notRegex(text, /^\| append-1024 /m);
   t.regex(await readFile(join(scope.directory, 'docs', 'performance', 'appends.svg'), 'utf8'), />paxakos, createNode</);
 });
