@@ -1,6 +1,6 @@
 // Goal: an operator stores a value that nothing can check only after a confirmation, and needs none for a map that takes any value. Method: the
 // program and its requests meet replicas of this process, and their stopped directories.
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -67,8 +67,11 @@ test('a stopped service needs a confirmation, unless its module checks the value
 export const member = defineMember({ maps: { config: true, limits: { '~standard': { version: 1, validate: ${validate} } } } });`,
   );
   t.is(await outcomeOf(data, 'limits', module), 'PAXAKOS_INVALID');
+  const note = join(data, 'service.note');
+  writeFileSync(note, readFileSync(note, 'utf8').replace(/(maps:\w{8})[^,]*/, '$1'));
+  t.is(await outcomeOf(data, 'config'), 'PAXAKOS_ADMIN_UNSAFE', 'a damaged note counts as none');
   // Release 0.11 does not record the maps.
-  rmSync(join(data, 'service.note'));
+  rmSync(note);
   t.is(await outcomeOf(data, 'config'), 'PAXAKOS_ADMIN_UNSAFE');
   t.is(await outcomeOf(data, 'config', module), 'saved');
   t.like(await ran(t, ['map', 'set', 'config', 'rate', '1', '--yes', '--data', data]), { code: 0 });

@@ -52,7 +52,13 @@ const readItems = async (storage: Storage): Promise<readonly string[]> =>
 /** Resolves to the maps that the latest member of a storage has declared, or to `null` if that member took any map, as `paxakos serve` does. */
 export async function notedMaps(storage: Storage): Promise<DeclaredMaps | null> {
   const item = (await readItems(storage)).find((each) => each.startsWith(mapsMark));
-  return item === undefined ? {} : JSON.parse(Buffer.from(item.slice(mapsMark.length), 'base64').toString());
+  if (item === undefined) return {};
+  try {
+    return JSON.parse(Buffer.from(item.slice(mapsMark.length), 'base64').toString());
+  } catch {
+    // A note is not synced, so a power cut may have damaged it.
+    return {};
+  }
 }
 
 function mapsItemsOf({ maps }: Equipment, isReplica: boolean): readonly string[] {
