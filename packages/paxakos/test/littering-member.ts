@@ -15,6 +15,7 @@ function litter(): number {
   registry.register(buffer, undefined);
   if (held.push(buffer) > 4) held.shift();
   // These arrays fill the young generation, so that the held buffers grow old.
+  // oxlint-disable-next-line unicorn/no-new-array -- `Array.from` would take ten times as long
   for (let at = 0; at < 200; at += 1) filler.items = new Array(4_096).fill(at);
   uncollected += 1;
   return uncollected;

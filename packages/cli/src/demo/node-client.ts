@@ -39,6 +39,6 @@ export class NodeClient {
     });
     const bytes = Buffer.concat(await response.toArray());
     if (response.statusCode === 200) return bytes;
-    throw new Error(`${path} returned ${response.statusCode}: ${bytes.subarray(0, 300)}`);
+    throw new Error(`${path} returned ${response.statusCode}: ${bytes.toString('utf8', 0, 300)}`);
   }
 }

@@ -64,7 +64,7 @@ test('a stopped service needs a confirmation, unless its module checks the value
   const module = moduleWith(
     t,
     `import { defineMember } from 'paxakos';
-export const member = defineMember({ maps: { config: true, limits: { '~standard': { version: 1, validate: ${validate} } } } });`,
+export const member = defineMember({ maps: { config: true, limits: { '~standard': { version: 1, validate: ${String(validate)} } } } });`,
   );
   t.is(await outcomeOf(data, 'limits', module), 'PAXAKOS_INVALID');
   const note = join(data, 'service.note');

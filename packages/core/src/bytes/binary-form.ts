@@ -69,7 +69,7 @@ export class BlockReader {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** Returns a view of the next block, which is never a `Buffer`. */
+  /** Returns a view of the next block, which is always a plain `Uint8Array`. */
   next(): Uint8Array {
     const from = this.#at + lengthBytes;
     if (from > this.#bytes.length) throw malformed('lacks a byte array');

@@ -72,7 +72,7 @@ export function ask(given: Question, content: readonly Node[] = []): void {
   syncHistory();
 }
 
-export function closeQuestion(): void {
+function closeQuestion(): void {
   question = undefined;
   dialog.close();
   dialog.replaceChildren();
