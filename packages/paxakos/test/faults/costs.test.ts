@@ -197,6 +197,8 @@ async function allocatedBy(
     const before = await total();
     await call(round);
     const after = await total();
+    // The heap can also shrink between two collections, where no count sees it. Such a round has measured nothing.
+    if (after.onHeap <= before.onHeap) continue;
     for (const kind of ['onHeap', 'offHeap'] as const)
       least[kind] = Math.min(least[kind], (after[kind] - before[kind]) / count);
   }
