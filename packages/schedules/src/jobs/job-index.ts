@@ -210,7 +210,9 @@ export class JobIndex {
         formerHead: former && headTextOf(former.value),
       };
       this.#pending.push(update);
-      this.#catchingUp ??= afterReplies().then(() => {
+      // A worker that waits in a long poll learns of the change at once.
+      const isAwaited = this.#dispatchers.get(id.slice(0, id.indexOf('\n')))?.hasPolls === true;
+      this.#catchingUp ??= (isAwaited ? Promise.resolve() : afterReplies()).then(() => {
         this.#catchingUp = undefined;
         this.#catchUp();
       });
