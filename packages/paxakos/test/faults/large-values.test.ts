@@ -61,8 +61,8 @@ for (const entrance of ['startNode', 'startReplica'] as const)
 
 test('a voter cannot change a stored value through the entry of a proposal', async (t) => {
   let spoiled = 0;
-  const contemplateProposal = ({ entry }: { entry(): unknown }) => {
-    const bytes: Uint8Array | undefined = Object(entry()).bytes;
+  const contemplateProposal = (proposal: { entry(): unknown }) => {
+    const bytes: Uint8Array | undefined = Object(proposal.entry()).bytes;
     if (bytes !== undefined && bytes.length > 4_000) spoiled += bytes.fill(0).length;
     return { vote: 'yea' } as const;
   };
